@@ -23,6 +23,9 @@ import java.util.Objects;
 final class ChildPages {
     static final int PAGE_MAX = 500;
 
+    /** The heap of a cached list without its path and names. */
+    private static final int ENTRY_BYTES = 160;
+
     // Both guarded by this.
     private final Map<Key, Names> kept = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
@@ -43,10 +46,10 @@ final class ChildPages {
 
         private final long pzxid;
 
-        Names(String[] all, long pzxid) {
+        Names(String path, String[] all, long pzxid) {
             this.pzxid = pzxid;
             this.all = all;
-            this.bytes = Arrays.stream(all)
+            this.bytes = ENTRY_BYTES + (long) Character.BYTES * path.length() + Arrays.stream(all)
                     .mapToLong(name -> InProcessClient.NAME_BYTES + name.length())
                     .sum();
             this.number = bytes > ResponseLimits.BUFFER_BYTES ? all.length : Arrays.hashCode(all);
@@ -115,7 +118,7 @@ final class ChildPages {
         Response response = key.visitor().znodes().attempt(ZnodeRequest.read(OpCode.GET_CHILDREN2, key.path()));
         String[] all = key.visitor().znodes().childNames(response, key.path()).toArray(String[]::new);
         Arrays.sort(all);
-        Names read = new Names(all, response.body().readStat().pzxid());
+        Names read = new Names(key.path(), all, response.body().readStat().pzxid());
         keep(key, read);
         return read;
     }

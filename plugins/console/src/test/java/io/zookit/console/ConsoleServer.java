@@ -1,5 +1,7 @@
 package io.zookit.console;
 
+import io.zookit.spi.metrics.Metric;
+import java.util.function.Supplier;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.ZookitServer;
@@ -22,6 +24,7 @@ final class ConsoleServer implements AutoCloseable {
 
     private static final class Port implements ManagementProvider, ManagementPlugin {
         private List<PluginPages> pages = List.of();
+private Supplier<List<Metric>> metrics = List::of;
 
         @Override
         public String id() {
@@ -41,6 +44,7 @@ final class ConsoleServer implements AutoCloseable {
         @Override
         public void start(WatchedServer watched) {
             pages = watched.pages();
+metrics = watched::metrics;
         }
 
         @Override
@@ -69,6 +73,10 @@ final class ConsoleServer implements AutoCloseable {
                 PluginSource.several(
                         PluginSource.services(ConsoleServer.class.getClassLoader()), PluginSource.instances(port)));
     }
+
+    List<Metric> metrics() {
+return port.metrics.get();
+}
 
     PluginPages pages() {
         return port.pages.get(0);

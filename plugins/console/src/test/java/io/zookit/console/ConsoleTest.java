@@ -287,4 +287,12 @@ class ConsoleTest {
         assertPage(200, "\"done\":false", found);
         assertTrue(found.text().length() < 3 * ResponseLimits.PAGE_CHARS);
     }
+
+    @Test
+    void aCachedListWithoutChildrenIsChargedForItsPath() {
+        String path = "/" + "p".repeat(10_000);
+        create(path, "");
+        assertEquals(200, guest.get(API + "children", "path", path).status());
+        assertTrue(server.metrics().stream().anyMatch(metric -> metric.name().endsWith("plugin_memory_bytes") && metric.samples().get(0).value() > path.length()));
+    }
 }

@@ -137,18 +137,19 @@ final class ClientStages {
         PrepareStage prepare =
                 new PrepareStage(conditions, connects, router, state.responses, replies, memory, violations);
         RequestScheduler scheduler = new RequestScheduler(runQueue, conditions, prepare, clock);
+HandshakeTimeouts handshakes = new HandshakeTimeouts(
+                        accept.accepted(),
+                        options.handshakeTimeoutMillis(),
+                        commandRunner::isResponding,
+                        server.statistics());
         ClosedConnections closed =
-                new ClosedConnections(server, accept, runQueue, conditions, state.sessions, replies.unread(), memory);
+                new ClosedConnections(server, accept, handshakes, runQueue, conditions, state.sessions, replies.unread(), memory);
         intake = new RequestIntake(server, ring, decode, runQueue, scheduler, commandRunner, state.tracker, closed);
 
         slowClients =
                 new SlowClients(replies.unread(), decode.paused(), runQueue, conditions, state.tracker, violations);
         timers = List.of(
-                new HandshakeTimeouts(
-                        accept.accepted(),
-                        options.handshakeTimeoutMillis(),
-                        commandRunner::isResponding,
-                        server.statistics()),
+                handshakes,
                 TimedTask.of(now -> authenticate.denyTimedOut(now, replies), now -> authenticate.nextDeadlineMillis()),
                 TimedTask.of(now -> commandRunner.continueResponses(), commandRunner::nextDeadlineMillis),
                 state.heap,

@@ -60,6 +60,7 @@ final class SessionTransitions {
             EXPIRED                   UPGRADING                       UPGRADING_CLOSING  -           REVOKE
             EXPIRED                   GLOBAL                          CLOSING            -           REVOKE
 
+            ROLE_ENDED                UPGRADING_CLOSING               UPGRADING          -           -
             ROLE_ENDED                CLOSING                         GLOBAL             -           -
             ROLE_STARTED              LOCAL,LOCAL_CLOSED,GLOBAL       -                  RETAIN      -
             ROLE_STARTED_AFTER_GAP    LOCAL,LOCAL_CLOSED              -                  RETAIN      -

@@ -52,6 +52,9 @@ public final class AuthenticateStage implements AutoCloseable {
     private static final long ROOM_PAUSE_NANOS = 100_000;
     private static final long END_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Pending credentials up to this total always fit, so that the console's caches cannot prevent logins. */
+    private static final int RESERVED_BYTES = 1 << 20;
+
     private final RingBuffer<RequestEvent> ring;
     private final StateExecutor executor;
     private final Map<String, AuthScheme> schemes;
@@ -66,6 +69,7 @@ public final class AuthenticateStage implements AutoCloseable {
     private final ConcurrentSkipListMap<Long, Attempt> attempts = new ConcurrentSkipListMap<>();
 
     private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicLong denials = new AtomicLong();
     private volatile boolean closed;
 
@@ -164,14 +168,18 @@ public final class AuthenticateStage implements AutoCloseable {
             attempts.remove(number);
             boolean first = decided.compareAndSet(false, true);
             if (first) {
-                memory.chargePlugin(-chargedBytes);
+                pendingBytes.addAndGet(-chargedBytes);
+memory.chargePlugin(-chargedBytes);
             }
             return first;
         }
 
         /** Queues the attempt. Returns false if the caller must reject it. */
         boolean begin() {
-            if (!memory.tryChargePlugin(chargedBytes)) {
+            if (pendingBytes.addAndGet(chargedBytes) <= RESERVED_BYTES) {
+memory.chargePlugin(chargedBytes);
+} else if (!memory.tryChargePlugin(chargedBytes)) {
+pendingBytes.addAndGet(-chargedBytes);
                 return false;
             }
             attempts.put(number, this);

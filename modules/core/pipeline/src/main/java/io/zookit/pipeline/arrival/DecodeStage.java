@@ -1,5 +1,6 @@
 package io.zookit.pipeline.arrival;
 
+import io.zookit.session.SessionPasswords;
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.OpCode;
@@ -222,7 +223,7 @@ public final class DecodeStage {
     private boolean connect(ClientConnection connection, ByteBuffer payload) {
         ConnectRequest request;
         try {
-            request = ConnectRequest.read(new JuteReader(payload));
+            request = withoutLongPassword(ConnectRequest.read(new JuteReader(payload)));
         } catch (WireFormatException malformed) {
             refuse(connection, malformed.getMessage() + " in a connect request");
             return true;
@@ -234,6 +235,11 @@ public final class DecodeStage {
         }
         connection.input().phase(Phase.NEW);
         return false;
+    }
+
+    /** Drops a password that is too long to match, because a connect request is not charged while it waits. */
+    private static ConnectRequest withoutLongPassword(ConnectRequest request) {
+        return request.password().length <= SessionPasswords.LENGTH ? request : new ConnectRequest(request.protocolVersion(), request.lastZxidSeen(), request.timeoutMillis(), request.sessionId(), new byte[0], request.readOnly(), request.hasReadOnly());
     }
 
     private boolean request(ClientConnection connection, ByteBuffer payload) {

@@ -1,5 +1,8 @@
 package io.zookit.pipeline.arrival;
 
+import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.schedule.TimedTask;
@@ -18,6 +21,7 @@ public final class HandshakeTimeouts implements TimedTask {
     private static final Logger LOG = LoggerFactory.getLogger(HandshakeTimeouts.class);
 
     private final Queue<ClientConnection> accepted;
+    private final Set<ClientConnection> pending = new LinkedHashSet<>();
     private final int timeoutMillis;
     private final Predicate<ClientConnection> isAnswered;
     private final Statistics statistics;
@@ -42,13 +46,13 @@ public final class HandshakeTimeouts implements TimedTask {
     @Override
     public void run(long nowMillis) {
         ClientConnection oldest;
-        while ((oldest = accepted.peek()) != null) {
+        while ((oldest = oldest()) != null) {
             boolean settled = oldest.isClosed() || oldest.session() != null;
             if (!settled && nowMillis < oldest.acceptedMillis() + timeoutMillis) {
                 return;
             }
             settled |= isAnswered.test(oldest);
-            accepted.poll();
+            pending.remove(oldest);
             if (!settled) {
                 LOG.debug("{} closed: no session after {} ms", oldest.peer().remoteAddress(), timeoutMillis);
                 statistics.countConnectionWithoutSessionExpired();
@@ -60,7 +64,25 @@ public final class HandshakeTimeouts implements TimedTask {
     /** Returns when the oldest connection times out, or {@link Long#MAX_VALUE} if there is none. */
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        ClientConnection oldest = accepted.peek();
+        ClientConnection oldest = oldest();
         return oldest == null ? Long.MAX_VALUE : oldest.acceptedMillis() + timeoutMillis;
+    }
+
+    /** Removes a closed connection, which would otherwise stay in memory until all older ones have settled. */
+    public void remove(ClientConnection closed) {
+        takeAccepted();
+        pending.remove(closed);
+    }
+
+    private @Nullable ClientConnection oldest() {
+        takeAccepted();
+        return pending.isEmpty() ? null : pending.iterator().next();
+    }
+
+    private void takeAccepted() {
+        ClientConnection next;
+        while ((next = accepted.poll()) != null) {
+            pending.add(next);
+        }
     }
 }

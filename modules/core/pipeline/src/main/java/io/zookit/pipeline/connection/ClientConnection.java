@@ -1,5 +1,6 @@
 package io.zookit.pipeline.connection;
 
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
@@ -264,6 +265,18 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns the heap of the authenticated identities, and of the events that wait for their renewal. */
     public long authenticatedBytes() {
         return authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes());
+    }
+
+    /**
+     * Drops the authenticated identities, with their charge, if the connection is closed and its last request has
+     * completed. Queues such as that of the lease renewals may refer to the connection for longer.
+     */
+    public void releaseIdentitiesIfUnused(MemoryAccount account) {
+        if (closed && memory.requestBytes() == 0) {
+            authInfo = null;
+            held = null;
+            account.chargeIdentities(memory, 0);
+        }
     }
 
     @Override

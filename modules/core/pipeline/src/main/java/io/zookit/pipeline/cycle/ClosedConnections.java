@@ -1,5 +1,6 @@
 package io.zookit.pipeline.cycle;
 
+import io.zookit.pipeline.arrival.HandshakeTimeouts;
 import io.zookit.pipeline.arrival.AcceptStage;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
@@ -19,6 +20,7 @@ import java.util.Set;
 public final class ClosedConnections {
     private final ServerContext server;
     private final AcceptStage accept;
+private final HandshakeTimeouts handshakes;
     private final RunQueue runQueue;
     private final StartConditions conditions;
     private final SessionLifecycle sessions;
@@ -30,7 +32,7 @@ public final class ClosedConnections {
 
     public ClosedConnections(
             ServerContext server,
-            AcceptStage accept,
+            AcceptStage accept, HandshakeTimeouts handshakes,
             RunQueue runQueue,
             StartConditions conditions,
             SessionLifecycle sessions,
@@ -38,6 +40,7 @@ public final class ClosedConnections {
             MemoryAccount memory) {
         this.server = server;
         this.accept = accept;
+this.handshakes = handshakes;
         this.runQueue = runQueue;
         this.conditions = conditions;
         this.sessions = sessions;
@@ -48,7 +51,8 @@ public final class ClosedConnections {
     void poll() {
         ClientConnection closed;
         while ((closed = accept.closedConnections().poll()) != null) {
-            unread.closed(closed);
+            handshakes.remove(closed);
+unread.closed(closed);
             server.state().watches().removeAll(closed);
             server.statistics().countClosed(closed.input().receivedBytes(), closed.session() != null);
             if (closed.queue().isEmpty()) {
@@ -68,7 +72,7 @@ public final class ClosedConnections {
 
     private void remove(ClientConnection closed) {
         conditions.remove(closed);
-        memory.chargeIdentities(closed.memory(), 0);
+        closed.releaseIdentitiesIfUnused(memory);
         sessions.disconnected(closed);
     }
 }

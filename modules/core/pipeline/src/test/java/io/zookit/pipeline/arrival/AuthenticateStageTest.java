@@ -290,4 +290,15 @@ class AuthenticateStageTest {
             return true;
         }
     }
+
+    @Test
+    void aLongTicketIsVerifiedWhileOtherPluginsHoldAllTheirMemory() throws Exception {
+        memory.chargePlugin(64 << 20);
+        String ticket = "x".repeat(12_000);
+        for (int i = 0; i < 100; i++) {
+            send(client(), "quick", ticket);
+            assertEquals(ticket, verdict().proved().get(0).id());
+        }
+        assertEquals(64 << 20, memory.accountedBytes());
+    }
 }

@@ -244,4 +244,20 @@ public class DecodeStageTest {
         assertFalse(decode.received(connection, ByteBuffer.wrap(bytes.toByteArray())));
         assertTrue(transport.isClosed());
     }
+
+    @Test
+    void aConnectRequestDoesNotKeepALongPassword() {
+        connection.input().phase(Phase.NEW);
+        int frame = bytes.beginFrame();
+        bytes.writeInt(0);
+        bytes.writeLong(0);
+        bytes.writeInt(10_000);
+        bytes.writeLong(77);
+        bytes.writeBuffer(new byte[1_000_000]);
+        bytes.endFrame(frame);
+
+        decode.received(connection, bytes.toByteBuffer());
+        assertEquals(77, ring.get(0).connectRequest().sessionId());
+        assertEquals(0, ring.get(0).connectRequest().password().length);
+    }
 }

@@ -173,4 +173,21 @@ class LocalSessionsAcrossRolesTest {
         follow(2);
         assertNull(fixture.state.findSession(client.sessionId()));
     }
+
+    @Test
+    void aSessionWhoseUpgradeCommitsWithoutItsCloseStillExpires() {
+        loseLeader();
+        transitions.begin(Role.LEADING, 2, 0, OptionalLong.of(1));
+        requestUpgrade();
+        long created = fixture.proposals.lastZxid();
+        fixture.write(client, OpCode.CLOSE_SESSION, new byte[0]);
+        fixture.lose(client);
+        transitions.end(0, created, () -> {});
+        transitions.begin(Role.LEADING, 3, created, OptionalLong.of(2));
+        assertNotNull(fixture.state.tree().find("/lock"));
+
+        fixture.pass(PipelineFixture.TIMEOUT_MILLIS + 1);
+        fixture.commit();
+        assertNull(fixture.state.tree().find("/lock"));
+    }
 }

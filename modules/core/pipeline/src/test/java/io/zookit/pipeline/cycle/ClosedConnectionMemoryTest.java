@@ -1,0 +1,50 @@
+package io.zookit.pipeline.cycle;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.model.Id;
+import io.zookit.model.OpCode;
+import io.zookit.operation.Request;
+import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.arrival.HandshakeTimeouts;
+import io.zookit.pipeline.auth.AuthVerdict;
+import io.zookit.pipeline.connection.ClientConnection;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A closed connection must not keep memory for which it is no longer charged. */
+class ClosedConnectionMemoryTest {
+    private final PipelineFixture fixture = new PipelineFixture();
+    private final ClientConnection connection = new PipelineFixture.Client().connection;
+
+    @Test
+    void identitiesAndTheirChargeEndWithTheLastRequest() {
+        List<Id> ids = List.of(new Id("digest", "ann"));
+        connection.authenticate(new AuthVerdict(null, ids, () -> true, List.of(), null, reason -> {}, null));
+        fixture.memory.chargeIdentities(connection.memory(), 100);
+        Request request = fixture.receive(OpCode.SYNC);
+        fixture.memory.chargeRequest(connection.memory(), request.heapBytes());
+
+        connection.markClosed();
+        connection.releaseIdentitiesIfUnused(fixture.memory);
+        assertEquals(ids, connection.identities());
+        assertEquals(100, connection.memory().identityBytes());
+
+        fixture.responses.done(connection, request);
+        assertEquals(List.of(), connection.identities());
+        assertEquals(0, fixture.memory.clientBytes());
+    }
+
+    @Test
+    void theHandshakeTimeoutDoesNotKeepItBehindASilentConnection() {
+        ClientConnection silent = new PipelineFixture.Client().connection;
+        HandshakeTimeouts timeouts = new HandshakeTimeouts(
+                new ArrayDeque<>(List.of(silent, connection)), 1_000, any -> false, fixture.server.statistics());
+
+        timeouts.remove(connection);
+        assertEquals(1_000, timeouts.nextDeadlineMillis(0));
+        timeouts.remove(silent);
+        assertEquals(Long.MAX_VALUE, timeouts.nextDeadlineMillis(0));
+    }
+}
