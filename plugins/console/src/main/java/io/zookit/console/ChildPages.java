@@ -49,9 +49,11 @@ final class ChildPages {
         Names(String path, String[] all, long pzxid) {
             this.pzxid = pzxid;
             this.all = all;
-            this.bytes = ENTRY_BYTES + (long) Character.BYTES * path.length() + Arrays.stream(all)
-                    .mapToLong(name -> InProcessClient.NAME_BYTES + name.length())
-                    .sum();
+            this.bytes = ENTRY_BYTES
+                    + (long) Character.BYTES * path.length()
+                    + Arrays.stream(all)
+                            .mapToLong(name -> InProcessClient.NAME_BYTES + name.length())
+                            .sum();
             this.number = bytes > ResponseLimits.BUFFER_BYTES ? all.length : Arrays.hashCode(all);
         }
     }

@@ -1,7 +1,5 @@
 package io.zookit.console;
 
-import io.zookit.spi.metrics.Metric;
-import java.util.function.Supplier;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.ZookitServer;
@@ -9,10 +7,12 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.management.ManagementPlugin;
 import io.zookit.spi.management.ManagementProvider;
+import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A server with a console, and with a plugin that stands for the port: it has the pages that others show. */
 final class ConsoleServer implements AutoCloseable {
@@ -24,7 +24,7 @@ final class ConsoleServer implements AutoCloseable {
 
     private static final class Port implements ManagementProvider, ManagementPlugin {
         private List<PluginPages> pages = List.of();
-private Supplier<List<Metric>> metrics = List::of;
+        private Supplier<List<Metric>> metrics = List::of;
 
         @Override
         public String id() {
@@ -44,7 +44,7 @@ private Supplier<List<Metric>> metrics = List::of;
         @Override
         public void start(WatchedServer watched) {
             pages = watched.pages();
-metrics = watched::metrics;
+            metrics = watched::metrics;
         }
 
         @Override
@@ -75,8 +75,8 @@ metrics = watched::metrics;
     }
 
     List<Metric> metrics() {
-return port.metrics.get();
-}
+        return port.metrics.get();
+    }
 
     PluginPages pages() {
         return port.pages.get(0);

@@ -293,6 +293,8 @@ class ConsoleTest {
         String path = "/" + "p".repeat(10_000);
         create(path, "");
         assertEquals(200, guest.get(API + "children", "path", path).status());
-        assertTrue(server.metrics().stream().anyMatch(metric -> metric.name().endsWith("plugin_memory_bytes") && metric.samples().get(0).value() > path.length()));
+        assertTrue(server.metrics().stream()
+                .anyMatch(metric -> metric.name().endsWith("plugin_memory_bytes")
+                        && metric.samples().get(0).value() > path.length()));
     }
 }

@@ -10,11 +10,67 @@ import org.jspecify.annotations.Nullable;
 interface ReleasedDefaults {
     static @Nullable String of(String key) {
         return switch (key) {
-            case "IPAuthenticationProvider.usexforwardedfor", "admin.forceHttps", "admin.needClientAuth", "admin.portUnification", "allowSaslFailedClients", "client.portUnification", "clientTcpKeepAlive", "extendedTypesEnabled", "fips-mode", "kerberos.removeHostFromPrincipal", "kerberos.removeRealmFromPrincipal", "portUnification", "quorum.auth.enableSasl", "quorum.auth.learnerRequireSasl", "quorum.auth.serverRequireSasl", "quorumListenOnAllIPs", "reconfigEnabled", "requireKerberosConfig", "ssl.allowReverseDnsLookup", "ssl.clientHostnameVerification", "ssl.crl", "ssl.ocsp", "ssl.quorum.allowReverseDnsLookup", "ssl.quorum.crl", "ssl.quorum.ocsp", "sslQuorum", "tcpKeepAlive" -> "false";
-            case "DigestAuthenticationProvider.enabled", "admin.restore.enabled", "admin.snapshot.enabled", "client.certReload", "db.autocreate", "metricsProvider.exportJvmInfo", "metricsProvider.ssl.need.client.auth", "metricsProvider.ssl.want.client.auth", "ssl.hostnameVerification", "ssl.quorum.clientHostnameVerification", "ssl.quorum.hostnameVerification", "sslQuorumReloadCertFiles", "standaloneEnabled" -> "true";
-            case "SASLAuthenticationProvider.superPassword", "admin.hostNames", "config.file", "dynamicConfigFile", "ensembleAuthName", "group.N", "java.security.auth.login.config", "letAnySaslUserDoX", "superUser", "superUser.*", "weight.N" -> "";
-            case "netty.server.outstandingHandshake.limit", "observer.election.DelayMs", "observer.reconnectDelayMs", "observerMasterPort", "ssl.x509.clientCertIdSanExtractMatcherGroupIndex", "txnLogSizeLimitInKb" -> "0";
-            case "cnxTimeout", "nio.shutdownTimeout", "ssl.handshakeDetectionTimeoutMillis", "ssl.quorum.handshakeDetectionTimeoutMillis" -> "5000";
+            case "IPAuthenticationProvider.usexforwardedfor",
+                    "admin.forceHttps",
+                    "admin.needClientAuth",
+                    "admin.portUnification",
+                    "allowSaslFailedClients",
+                    "client.portUnification",
+                    "clientTcpKeepAlive",
+                    "extendedTypesEnabled",
+                    "fips-mode",
+                    "kerberos.removeHostFromPrincipal",
+                    "kerberos.removeRealmFromPrincipal",
+                    "portUnification",
+                    "quorum.auth.enableSasl",
+                    "quorum.auth.learnerRequireSasl",
+                    "quorum.auth.serverRequireSasl",
+                    "quorumListenOnAllIPs",
+                    "reconfigEnabled",
+                    "requireKerberosConfig",
+                    "ssl.allowReverseDnsLookup",
+                    "ssl.clientHostnameVerification",
+                    "ssl.crl",
+                    "ssl.ocsp",
+                    "ssl.quorum.allowReverseDnsLookup",
+                    "ssl.quorum.crl",
+                    "ssl.quorum.ocsp",
+                    "sslQuorum",
+                    "tcpKeepAlive" -> "false";
+            case "DigestAuthenticationProvider.enabled",
+                    "admin.restore.enabled",
+                    "admin.snapshot.enabled",
+                    "client.certReload",
+                    "db.autocreate",
+                    "metricsProvider.exportJvmInfo",
+                    "metricsProvider.ssl.need.client.auth",
+                    "metricsProvider.ssl.want.client.auth",
+                    "ssl.hostnameVerification",
+                    "ssl.quorum.clientHostnameVerification",
+                    "ssl.quorum.hostnameVerification",
+                    "sslQuorumReloadCertFiles",
+                    "standaloneEnabled" -> "true";
+            case "SASLAuthenticationProvider.superPassword",
+                    "admin.hostNames",
+                    "config.file",
+                    "dynamicConfigFile",
+                    "ensembleAuthName",
+                    "group.N",
+                    "java.security.auth.login.config",
+                    "letAnySaslUserDoX",
+                    "superUser",
+                    "superUser.*",
+                    "weight.N" -> "";
+            case "netty.server.outstandingHandshake.limit",
+                    "observer.election.DelayMs",
+                    "observer.reconnectDelayMs",
+                    "observerMasterPort",
+                    "ssl.x509.clientCertIdSanExtractMatcherGroupIndex",
+                    "txnLogSizeLimitInKb" -> "0";
+            case "cnxTimeout",
+                    "nio.shutdownTimeout",
+                    "ssl.handshakeDetectionTimeoutMillis",
+                    "ssl.quorum.handshakeDetectionTimeoutMillis" -> "5000";
             case "fastleader.maxNotificationInterval", "kerberos.minReLoginTimeMs" -> "60000";
             case "ssl.clientAuth", "ssl.quorum.clientAuth" -> "need";
             case "ssl.x509.clientCertIdSanExtractRegex", "ssl.x509.clientCertIdSanMatchRegex" -> ".*";

@@ -49,7 +49,8 @@ class DeclaredSettingsTest {
     }
 
     private static @Nullable String inheritedDefault(String key) {
-        return resolve(new Setting("any", null, Setting.standard("any", key).description())).defaultValue();
+        return resolve(new Setting("any", null, Setting.standard("any", key).description()))
+                .defaultValue();
     }
 
     @Test

@@ -137,13 +137,10 @@ final class ClientStages {
         PrepareStage prepare =
                 new PrepareStage(conditions, connects, router, state.responses, replies, memory, violations);
         RequestScheduler scheduler = new RequestScheduler(runQueue, conditions, prepare, clock);
-HandshakeTimeouts handshakes = new HandshakeTimeouts(
-                        accept.accepted(),
-                        options.handshakeTimeoutMillis(),
-                        commandRunner::isResponding,
-                        server.statistics());
-        ClosedConnections closed =
-                new ClosedConnections(server, accept, handshakes, runQueue, conditions, state.sessions, replies.unread(), memory);
+        HandshakeTimeouts handshakes = new HandshakeTimeouts(
+                accept.accepted(), options.handshakeTimeoutMillis(), commandRunner::isResponding, server.statistics());
+        ClosedConnections closed = new ClosedConnections(
+                server, accept, handshakes, runQueue, conditions, state.sessions, replies.unread(), memory);
         intake = new RequestIntake(server, ring, decode, runQueue, scheduler, commandRunner, state.tracker, closed);
 
         slowClients =

@@ -169,7 +169,7 @@ public final class AuthenticateStage implements AutoCloseable {
             boolean first = decided.compareAndSet(false, true);
             if (first) {
                 pendingBytes.addAndGet(-chargedBytes);
-memory.chargePlugin(-chargedBytes);
+                memory.chargePlugin(-chargedBytes);
             }
             return first;
         }
@@ -177,9 +177,9 @@ memory.chargePlugin(-chargedBytes);
         /** Queues the attempt. Returns false if the caller must reject it. */
         boolean begin() {
             if (pendingBytes.addAndGet(chargedBytes) <= RESERVED_BYTES) {
-memory.chargePlugin(chargedBytes);
-} else if (!memory.tryChargePlugin(chargedBytes)) {
-pendingBytes.addAndGet(-chargedBytes);
+                memory.chargePlugin(chargedBytes);
+            } else if (!memory.tryChargePlugin(chargedBytes)) {
+                pendingBytes.addAndGet(-chargedBytes);
                 return false;
             }
             attempts.put(number, this);

@@ -1,6 +1,5 @@
 package io.zookit.pipeline.arrival;
 
-import io.zookit.session.SessionPasswords;
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.OpCode;
@@ -15,6 +14,7 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ServerRole;
+import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
@@ -239,7 +239,16 @@ public final class DecodeStage {
 
     /** Drops a password that is too long to match, because a connect request is not charged while it waits. */
     private static ConnectRequest withoutLongPassword(ConnectRequest request) {
-        return request.password().length <= SessionPasswords.LENGTH ? request : new ConnectRequest(request.protocolVersion(), request.lastZxidSeen(), request.timeoutMillis(), request.sessionId(), new byte[0], request.readOnly(), request.hasReadOnly());
+        return request.password().length <= SessionPasswords.LENGTH
+                ? request
+                : new ConnectRequest(
+                        request.protocolVersion(),
+                        request.lastZxidSeen(),
+                        request.timeoutMillis(),
+                        request.sessionId(),
+                        new byte[0],
+                        request.readOnly(),
+                        request.hasReadOnly());
     }
 
     private boolean request(ClientConnection connection, ByteBuffer payload) {

@@ -1,13 +1,13 @@
 package io.zookit.pipeline.arrival;
 
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.schedule.TimedTask;
+import java.util.LinkedHashSet;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

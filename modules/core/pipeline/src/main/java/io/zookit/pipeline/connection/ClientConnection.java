@@ -1,6 +1,5 @@
 package io.zookit.pipeline.connection;
 
-import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
@@ -13,6 +12,7 @@ import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.OpenExchange;
 import io.zookit.pipeline.limits.ConnectionMemory;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.session.Session;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;

@@ -1,7 +1,7 @@
 package io.zookit.pipeline.cycle;
 
-import io.zookit.pipeline.arrival.HandshakeTimeouts;
 import io.zookit.pipeline.arrival.AcceptStage;
+import io.zookit.pipeline.arrival.HandshakeTimeouts;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
@@ -20,7 +20,7 @@ import java.util.Set;
 public final class ClosedConnections {
     private final ServerContext server;
     private final AcceptStage accept;
-private final HandshakeTimeouts handshakes;
+    private final HandshakeTimeouts handshakes;
     private final RunQueue runQueue;
     private final StartConditions conditions;
     private final SessionLifecycle sessions;
@@ -32,7 +32,8 @@ private final HandshakeTimeouts handshakes;
 
     public ClosedConnections(
             ServerContext server,
-            AcceptStage accept, HandshakeTimeouts handshakes,
+            AcceptStage accept,
+            HandshakeTimeouts handshakes,
             RunQueue runQueue,
             StartConditions conditions,
             SessionLifecycle sessions,
@@ -40,7 +41,7 @@ private final HandshakeTimeouts handshakes;
             MemoryAccount memory) {
         this.server = server;
         this.accept = accept;
-this.handshakes = handshakes;
+        this.handshakes = handshakes;
         this.runQueue = runQueue;
         this.conditions = conditions;
         this.sessions = sessions;
@@ -52,7 +53,7 @@ this.handshakes = handshakes;
         ClientConnection closed;
         while ((closed = accept.closedConnections().poll()) != null) {
             handshakes.remove(closed);
-unread.closed(closed);
+            unread.closed(closed);
             server.state().watches().removeAll(closed);
             server.statistics().countClosed(closed.input().receivedBytes(), closed.session() != null);
             if (closed.queue().isEmpty()) {

@@ -286,7 +286,7 @@ public final class ResponseSequencer {
     public void done(ClientConnection connection, @Nullable Request request) {
         if (request != null) {
             memory.releaseRequest(connection.memory(), request.heapBytes());
-connection.releaseIdentitiesIfUnused(memory);
+            connection.releaseIdentitiesIfUnused(memory);
         }
     }
 

@@ -364,7 +364,7 @@ public final class SessionLifecycle {
         owners.end();
         tracker.end();
         state.sessions().forEach(session -> session.on(SessionEvent.ROLE_ENDED));
-state.localSessions().forEach(session -> session.on(SessionEvent.ROLE_ENDED));
+        state.localSessions().forEach(session -> session.on(SessionEvent.ROLE_ENDED));
     }
 
     /** Gives each local session its full timeout, and reverts the upgrades that will never be committed. */
