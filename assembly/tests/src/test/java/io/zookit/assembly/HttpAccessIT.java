@@ -106,6 +106,8 @@ class HttpAccessIT {
         Set<String> routes = matches(
                         "href=\"([^\"]+)\"", HttpPage.get(admin, "/commands").body())
                 .collect(Collectors.toCollection(TreeSet::new));
+        // The path of the index is the default of a key, so it is not in the sources below.
+        routes.add("/commands");
         for (String module :
                 List.of("modules/lib/http", "plugins/admin", "plugins/metrics-prometheus", "plugins/console")) {
             matches("\"(/[\\w-]+)\"", sources(module, "(?!HistoryPages).*\\.java"))
