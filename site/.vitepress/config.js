@@ -66,6 +66,17 @@ export default {
     ],
     sidebar: sidebar(),
     outline: [2, 3],
-    search: {provider: 'local', options: {miniSearch: {searchOptions: {combineWith: 'AND'}}}},
+    search: {
+      provider: 'local',
+      options: {
+        miniSearch: {
+          searchOptions: {
+            combineWith: 'AND',
+            // Introductions and task pages rank above the long reference tables.
+            boostDocument: id => (/\/docs\/(start|concepts|operate|develop|runbook)/.test(id) ? 2 : 1),
+          },
+        },
+      },
+    },
   },
 };
