@@ -151,15 +151,30 @@ final class PluginAssembler {
 
     private void checkKeys(Map<DiscoveredPlugin, List<Setting>> settings, Set<PluginName> installed) {
         Map<PluginName, List<Setting>> byName = new LinkedHashMap<>();
-        Set<String> aliases = new TreeSet<>();
         for (Map.Entry<DiscoveredPlugin, List<Setting>> entry : settings.entrySet()) {
             byName.put(entry.getKey().name(), entry.getValue());
-            for (Setting setting : entry.getValue()) {
+        }
+        SettingKeys.check(config, byName, installed, problems);
+        problems.addAll(config.unusedKeys(aliases(settings)));
+    }
+
+    static Set<String> aliases(Map<DiscoveredPlugin, List<Setting>> settings) {
+        Set<String> aliases = new TreeSet<>();
+        for (List<Setting> declared : settings.values()) {
+            for (Setting setting : declared) {
                 aliases.addAll(setting.aliases());
             }
         }
-        SettingKeys.check(config, byName, installed, problems);
-        problems.addAll(config.unusedKeys(aliases));
+        return aliases;
+    }
+
+    /** Returns whether a plugin's error concerns an entry that the configuration has already rejected. */
+    private boolean isAlreadyRejected(String message) {
+        List<String> errors = Problem.errorsOf(config.problems());
+        return config.entries().stream()
+                .map(entry -> entry.shown() + ": ")
+                .filter(message::startsWith)
+                .anyMatch(prefix -> errors.stream().anyMatch(error -> error.startsWith(prefix)));
     }
 
     private Map<DiscoveredPlugin, Object> makeAll(Map<DiscoveredPlugin, List<Setting>> settings) {
@@ -184,8 +199,11 @@ final class PluginAssembler {
                         candidate,
                         reloadable ? reloadable(candidate, declared, values, (IdentityGrant) product) : product);
             } catch (SettingException invalid) {
-                refused = invalid;
-                problems.add(Problem.error(String.valueOf(invalid.getMessage())));
+                String message = String.valueOf(invalid.getMessage());
+                if (!isAlreadyRejected(message)) {
+                    refused = invalid;
+                    problems.add(Problem.error(message));
+                }
             } catch (RuntimeException | Error broken) {
                 LOG.debug("Plugin {} failed", candidate.name(), broken);
                 problems.add(Problem.error(
