@@ -77,6 +77,11 @@ class ReloadIT {
             set(file, "maxClientCnxns=8");
             set(file, "snapCount=1234");
             tool("reload", "--config", file.toString()).expect(1, "7 -> 8", "needs a restart: snapCount");
+            tool("reload", "--config", file.getParent().toString()).expect(2, "is a directory");
+
+            set(file, "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
+            set(file, "metricsProvider.httpPort=none");
+            tool("check-config", "--config-only", file.toString()).expect(2, "httpPort=none", "not start: 1 error");
 
             member.end();
             tool("reload", "--config", file.toString()).expect(2, "runs no server with this file");

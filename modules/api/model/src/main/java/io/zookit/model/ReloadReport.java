@@ -7,7 +7,7 @@ import java.util.List;
  * secrets are masked.
  *
  * @param errors the reasons why nothing was changed; empty if the configuration is valid
- * @param warnings the findings that do not prevent the reload, such as unknown keys
+ * @param warnings the findings that do not prevent the reload, such as duplicate keys
  * @param applied the changed settings that took effect, or that would take effect after a dry run
  * @param needRestart the changed settings that take effect only after a restart
  */

@@ -211,6 +211,11 @@ public final class Config {
         return UnusedKeys.find(entries.values(), pluginAliases, configStrict());
     }
 
+    /** Returns whether {@link #unusedKeys} would report a key as unknown. */
+    public static boolean isUnknownKey(String key, Set<String> pluginAliases) {
+        return UnusedKeys.isUnknown(key, pluginAliases);
+    }
+
     /** Returns all explicitly set entries, in order, without defaults. */
     public Collection<ConfigEntry> entries() {
         return entries.values();

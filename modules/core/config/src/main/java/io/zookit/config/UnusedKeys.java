@@ -20,18 +20,23 @@ final class UnusedKeys {
         List<Problem> problems = new ArrayList<>();
         for (ConfigEntry entry : entries) {
             Optional<Key> known = KeyCatalogue.find(entry.key());
-            if (pluginAliases.contains(entry.key()) || (known.isEmpty() && isOwn(entry.key()))) {
+            if (isUnknown(entry.key(), pluginAliases)) {
+                problems.add(unknown(entry, pluginAliases, strict));
+            }
+            if (known.isEmpty() || pluginAliases.contains(entry.key())) {
                 continue;
             }
-            if (known.isEmpty()) {
-                problems.add(unknown(entry, pluginAliases, strict));
-            } else if (known.get().effect() == Effect.PLUGIN) {
+            if (known.get().effect() == Effect.PLUGIN) {
                 problems.add(Problem.note(entry, "has no effect here, because no chosen plugin has this setting."));
             } else if (known.get().effect() == Effect.NONE && !isExpected(entry, known.get())) {
                 problems.add(ignored(entry, known.get()));
             }
         }
         return problems;
+    }
+
+    static boolean isUnknown(String key, Set<String> pluginAliases) {
+        return !pluginAliases.contains(key) && KeyCatalogue.find(key).isEmpty() && !isOwn(key);
     }
 
     /**

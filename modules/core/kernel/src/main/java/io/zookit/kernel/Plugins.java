@@ -301,6 +301,12 @@ public final class Plugins {
         return loaded;
     }
 
+    /** Returns the aliases of all settings of these plugins. */
+    public Set<String> aliases() {
+        List<Problem> reportedAtStartup = new ArrayList<>();
+        return PluginAssembler.aliases(declared(products.keySet(), reportedAtStartup));
+    }
+
     /** Returns whether a configuration key is a setting of a plugin that can be reloaded. */
     public boolean isReloadable(String key) {
         return all(ReloadableGrant.class).stream().anyMatch(grant -> grant.reads(key));

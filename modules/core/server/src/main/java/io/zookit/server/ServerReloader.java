@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -66,6 +67,10 @@ final class ServerReloader implements ConfigReloader {
         ConfigChanges changes = new ConfigChanges(before, read);
         List<String> errors = new ArrayList<>(Problem.errorsOf(problems));
         errors.addAll(changes.invalidLimits());
+        Set<String> aliases = plugins.aliases();
+        List<String> unknown = changes.names(key -> Config.isUnknownKey(key, aliases));
+        // A new unknown key may be a misspelled limit, which would otherwise return to its default.
+        errors.addAll(warningsAbout(unknown, problems));
         List<String> warnings = problems.stream()
                 .filter(problem -> problem.severity() == Problem.Severity.WARNING)
                 .map(Problem::message)
@@ -88,6 +93,17 @@ final class ServerReloader implements ConfigReloader {
         } catch (SettingException | ServerBusyException refused) {
             return ReloadReport.failed(String.valueOf(refused.getMessage()));
         }
-        return new ReloadReport(List.of(), warnings, applied, changes.names(reloadable.negate()));
+        Predicate<String> removedUnknown =
+                key -> unknown.contains(key) && read.entry(key).isEmpty();
+        List<String> needRestart = changes.names(reloadable.or(removedUnknown).negate());
+        return new ReloadReport(List.of(), warnings, applied, needRestart);
+    }
+
+    private static List<String> warningsAbout(List<String> keys, List<Problem> problems) {
+        return problems.stream()
+                .filter(problem -> problem.severity() == Problem.Severity.WARNING)
+                .map(Problem::message)
+                .filter(message -> keys.stream().anyMatch(key -> message.contains(" " + key + "=")))
+                .toList();
     }
 }

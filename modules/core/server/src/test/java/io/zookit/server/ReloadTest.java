@@ -227,6 +227,26 @@ class ReloadTest {
     }
 
     @Test
+    void aMisspelledKeyDoesNotRemoveTheLimit() throws IOException {
+        start("maxClientCnxns=7");
+        ReloadReport report = reload("MaxClientCnxns=8");
+        assertTrue(report.errors().toString().contains("MaxClientCnxns"), report::toString);
+        assertTrue(report.errors().toString().contains("Did you mean maxClientCnxns?"), report::toString);
+        assertTrue(conf().contains("maxClientCnxns=7"));
+    }
+
+    @Test
+    void anUnknownKeyFromStartupCanStayOrBeCorrectedWithoutARestart() throws IOException {
+        start("maxCnxn=3");
+        ReloadReport unchanged = reload("maxCnxn=3");
+        assertEquals(List.of(), unchanged.errors());
+        assertTrue(unchanged.warnings().toString().contains("maxCnxn=3"), unchanged::toString);
+        ReloadReport corrected = reload("maxCnxns=3");
+        assertEquals(List.of("maxCnxns: (not set) -> 3"), corrected.applied());
+        assertEquals(List.of(), corrected.needRestart());
+    }
+
+    @Test
     void aMissingFileIsAnError() throws IOException {
         start();
         Files.delete(directory.resolve("zoo.cfg"));
@@ -236,11 +256,10 @@ class ReloadTest {
     @Test
     void otherKeysAreListedUntilTheServerRestartsAndDryRunsChangeNothing() throws IOException {
         start();
-        write("maxClientCnxns=7", "tickTime=1000", "maxCnxn=3");
+        write("maxClientCnxns=7", "tickTime=1000");
         ReloadReport dryRun = server.reloader().reload(true, 0);
         assertEquals(List.of("maxClientCnxns: (not set) -> 7"), dryRun.applied());
-        assertEquals(List.of("maxCnxn", "tickTime"), dryRun.needRestart());
-        assertTrue(dryRun.warnings().toString().contains("maxCnxn=3"), dryRun::toString);
+        assertEquals(List.of("tickTime"), dryRun.needRestart());
         assertTrue(conf().contains("maxClientCnxns=60"));
 
         assertEquals(dryRun, server.reloader().reload(false, 0));

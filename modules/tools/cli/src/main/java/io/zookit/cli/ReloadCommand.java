@@ -6,6 +6,7 @@ import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,6 +75,9 @@ final class ReloadCommand extends EnsembleCommand {
 
     private ReloadOutcome reloadLocally(Duration timeout) {
         Path file = config == null ? Path.of(main().properties().getOrDefault("zookit.config", "zoo.cfg")) : config;
+        if (Files.isDirectory(file)) {
+            throw invalid(file + " is a directory. Specify the configuration file, such as " + file.resolve("zoo.cfg"));
+        }
         String name = file.toAbsolutePath().normalize().toString();
         try {
             return ReloadOutcome.of(name, LocalReload.request(file, dryRun, timeout));
