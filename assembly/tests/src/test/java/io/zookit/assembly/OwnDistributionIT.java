@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The walks of docs/extend/writing-a-storage-plugin.md and docs/extend/custom-distributions.md, one after the other and in empty folders: a storage of somebody
- * else is built and proved, and a pom of ten lines makes a distribution with it. The files are the ones the page shows.
+ * Follows docs/extend/writing-a-storage-plugin.md and docs/extend/custom-distributions.md in empty directories. It builds
+ * and tests a third-party storage plugin, and then a distribution that contains it, from the files that the pages show.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class OwnDistributionIT {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where this server behaves differently on purpose. Each has a row with its name in docs/reference/compatibility.md, which says why. */
+/** The intentional differences from Apache ZooKeeper. docs/reference/compatibility.md lists each by name, with its reason. */
 enum Deviation {
     /** A client may not send deleteContainer and createSession. */
     INTERNAL_OPERATIONS {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole configuration files with all that is found in published ones, as both servers take them. */
 class SettingFilesTest {
-    /** On purpose, as docs/reference/compatibility.md says: no file here names them. */
+    /** The keys whose defaults differ intentionally (see docs/reference/compatibility.md). No test file sets them. */
     private static final Set<String> OTHER_DEFAULTS =
             Set.of("sslQuorumReloadCertFiles", "ssl.quorum.allowReverseDnsLookup");
 
