@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -195,6 +197,7 @@ class CombinedGrowthIT {
                 assertFalse(owner.isDisconnected(), "a client that only writes is paused, not disconnected");
                 watch();
                 load();
+                connectAndClose();
                 assertWithinMargin();
                 owner.send(List.of(-11));
                 owner.await();
@@ -251,6 +254,22 @@ class CombinedGrowthIT {
             }
             for (Future<?> each : finishing) {
                 each.get();
+            }
+        }
+
+        /** Logs in on many short connections. Half of them leave their session behind. */
+        private void connectAndClose() throws Exception {
+            int port = ensemble.member(1).clientPort();
+            // An earlier connection that never sends its connect request must not keep the closed ones reachable.
+            try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                for (int i = 0; i < 100; i++) {
+                    try (PipelinedSession session = new PipelinedSession(silent.getPort()).reading(threads)) {
+                        session.send(List.of(100, 0, "digest", i + "\u0436".repeat(shape.userLength()) + ":secret"));
+                        session.send(i % 2 == 0 ? List.of(-11) : List.of(3, child(0), true));
+                        session.await();
+                    }
+                }
+                assertWithinMargin();
             }
         }
 
