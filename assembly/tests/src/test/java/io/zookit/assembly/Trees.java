@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.AsyncCallback.DataCallback;
 import org.apache.zookeeper.KeeperException;
@@ -30,19 +31,53 @@ final class Trees {
         for (Member member : ensemble.members()) {
             if (member.serves()) {
                 String name = "server " + member.id() + ", " + member.kind() + ", " + member.mode();
-                try (Client client = Client.connect(member.connectString())) {
-                    Znodes.authenticate(client.zk());
-                    Map<String, String> read = read(client.zk());
-                    if (first == null) {
-                        first = read;
-                        firstName = name;
-                    }
-                    List<String> differences = differences(first, read, firstName, name);
-                    assertEquals(List.of(), differences, ensemble::text);
+                Map<String, String> read = read(member);
+                if (first == null) {
+                    first = read;
+                    firstName = name;
                 }
+                List<String> differences = differences(first, read, firstName, name);
+                assertEquals(List.of(), differences, ensemble::text);
             }
         }
         return first;
+    }
+
+    /** Reconnects if an election interrupts the reads. A machine that is short of CPU can cause one at any time. */
+    private static Map<String, String> read(Member member) throws Exception {
+        Map<String, String> tree = new TreeMap<>();
+        Waiting.until(
+                () -> {
+                    long elections = elections(member);
+                    try (Client client = Client.connect(member.connectString())) {
+                        Znodes.authenticate(client.zk());
+                        tree.putAll(read(client.zk()));
+                        return true;
+                    } catch (ExecutionException failure) {
+                        if (failure.getCause() instanceof KeeperException.ConnectionLossException
+                                && elections(member) > elections) {
+                            return false;
+                        }
+                        throw failure;
+                    }
+                },
+                () -> "server " + member.id() + " has a stable leader");
+        return tree;
+    }
+
+    private static long elections(Member member) {
+        return member.text()
+                .lines()
+                .filter(line -> line.contains("Looking for a leader"))
+                .count();
+    }
+
+    private static <T> void completeUnlessDisconnected(CompletableFuture<T> future, int code, T value) {
+        if (code == Code.CONNECTIONLOSS.intValue()) {
+            future.completeExceptionally(new KeeperException.ConnectionLossException());
+        } else {
+            future.complete(value);
+        }
     }
 
     private static List<String> differences(
@@ -62,7 +97,7 @@ final class Trees {
     /** All there is, as text by path, no older than this call. What a server writes for itself is left out. */
     static Map<String, String> read(ZooKeeper server) throws Exception {
         CompletableFuture<Integer> synced = new CompletableFuture<>();
-        server.sync("/", (code, path, context) -> synced.complete(code), null);
+        server.sync("/", (code, path, context) -> completeUnlessDisconnected(synced, code, code), null);
         assertEquals(Code.OK.intValue(), get(synced), "sync");
         Map<String, String> all = new TreeMap<>();
         List<String> level = List.of("/");
@@ -112,14 +147,20 @@ final class Trees {
 
     private static CompletableFuture<String> line(ZooKeeper server, String path) {
         CompletableFuture<String> line = new CompletableFuture<>();
-        DataCallback callback = (code, at, context, data, stat) -> line.complete(
+        DataCallback callback = (code, at, context, data, stat) -> completeUnlessDisconnected(
+                line,
+                code,
                 code == Code.OK.intValue() ? text(data, stat) : Code.get(code).toString());
         server.getData(path, false, callback, null);
         if (path.startsWith("/zookeeper")) {
             return line;
         }
         CompletableFuture<String> list = new CompletableFuture<>();
-        server.getACL(path, new Stat(), (code, at, context, acl, stat) -> list.complete(String.valueOf(acl)), null);
+        server.getACL(
+                path,
+                new Stat(),
+                (code, at, context, acl, stat) -> completeUnlessDisconnected(list, code, String.valueOf(acl)),
+                null);
         return line.thenCombine(list, (one, other) -> one + " " + other.replace("\n", " "));
     }
 
