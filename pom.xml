@@ -28,6 +28,7 @@
         <module>modules/lib/ensemble</module>
         <module>modules/lib/disk</module>
         <module>modules/lib/snapshot</module>
+        <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
         <module>modules/lib/history</module>
         <module>modules/lib/tls</module>
@@ -346,6 +347,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-status</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-relay</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

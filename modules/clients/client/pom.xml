@@ -25,6 +25,10 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-relay</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-subtree</artifactId>
         </dependency>
         <!-- For TLS connections and SASL logins. -->

@@ -139,7 +139,7 @@ find_jars() {
   logging_path="$ZOO_LOGGING_CLASSPATH"
   for jar in "$ZOOLIBDIR"/*.jar; do
     case "${jar##*/}" in
-      jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-recipes-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
+      jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
       zookit-* | disruptor-* | logback-c* | slf4j-api-*) server_path="${server_path:+$server_path:}$jar" ;;
       *) logging_path="${logging_path:+$logging_path:}$jar" ;;
     esac

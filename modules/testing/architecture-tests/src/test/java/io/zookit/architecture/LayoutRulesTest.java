@@ -52,6 +52,7 @@ class LayoutRulesTest {
             Map.entry("tree", Set.of("io.zookit.model")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
+            Map.entry("relay", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("zab", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry(
                     "ensemble",
@@ -102,6 +103,7 @@ class LayoutRulesTest {
                             "io.zookit.wire",
                             "io.zookit.client",
                             "io.zookit.recipes",
+                            "io.zookit.relay",
                             "io.zookit.tree",
                             "io.zookit.session",
                             "io.zookit.zab",
@@ -136,7 +138,9 @@ class LayoutRulesTest {
                             "io.zookit.shell",
                             "io.zookit.status")),
             Map.entry("takeover", Set.of("io.zookit.client", "io.zookit.status", "info.picocli")),
-            Map.entry("client", Set.of("io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),
+            Map.entry(
+                    "client",
+                    Set.of("io.zookit.relay", "io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),
             Map.entry(
                     "backup",
                     Set.of(

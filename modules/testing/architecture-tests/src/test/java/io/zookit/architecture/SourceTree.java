@@ -20,7 +20,7 @@ final class SourceTree {
             "connection", "state", "reply", "propose", "ensemble", "session", "prepare", "apply", "role", "cycle");
 
     /** Modules without thread, lock, socket, file, clock, random or logger: the same input gives the same output, always. */
-    static final Set<String> PURE = Set.of("model", "wire", "tree", "watch", "session", "operation", "zab");
+    static final Set<String> PURE = Set.of("model", "wire", "tree", "watch", "session", "operation", "zab", "relay");
 
     /** The folders below {@code modules/}. */
     static final List<String> GROUPS = List.of("api", "lib", "core", "clients", "tools", "testing");
