@@ -42,4 +42,16 @@ public record ConnectRequest(
                 readOnly,
                 hasReadOnly);
     }
+
+    /** Writes the payload of the frame. */
+    public void writePayload(JuteWriter writer) {
+        writer.writeInt(protocolVersion);
+        writer.writeLong(lastZxidSeen);
+        writer.writeInt(timeoutMillis);
+        writer.writeLong(sessionId);
+        writer.writeBuffer(password);
+        if (hasReadOnly) {
+            writer.writeBoolean(readOnly);
+        }
+    }
 }

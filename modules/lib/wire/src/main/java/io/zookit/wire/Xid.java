@@ -11,5 +11,14 @@ public final class Xid {
     /** A setWatches request after a reconnect. */
     public static final int SET_WATCHES = -8;
 
+    /** A {@link RelayNotice}, from server to relay. */
+    public static final int RELAY_NOTICE = -16;
+
+    /** A setWatches2 request with which a relay restores watches as they were at its cursor. */
+    public static final int RELAY_WATCHES = -17;
+
+    /** An empty setWatches2 request with which a relay ends the replay after a move. */
+    public static final int RELAY_RESUME = -18;
+
     private Xid() {}
 }

@@ -18,6 +18,7 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.Queue;
@@ -201,7 +202,7 @@ public final class DecodeStage {
     private boolean refuse(ClientConnection connection, String reason) {
         LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
         connection.input().phase(Phase.ENDED);
-        connection.transport().close();
+        connection.closeDeliberately();
         return false;
     }
 
@@ -223,14 +224,21 @@ public final class DecodeStage {
     private boolean connect(ClientConnection connection, ByteBuffer payload) {
         ConnectRequest request;
         try {
-            request = withoutLongPassword(ConnectRequest.read(new JuteReader(payload)));
+            JuteReader reader = new JuteReader(payload);
+            request = ConnectRequest.read(reader);
+            if (RelayConnect.isPrefix(request)) {
+                RelayConnect relay = RelayConnect.read(reader);
+                connection.input().relay(relay);
+                request = relay.connect();
+            }
         } catch (WireFormatException malformed) {
             refuse(connection, malformed.getMessage() + " in a connect request");
             return true;
         }
         // Reading pauses until the state thread has handled the connect request and resumes the connection.
         connection.input().phase(Phase.CONNECTING);
-        if (publish(event -> event.connect(connection, request))) {
+        ConnectRequest bounded = withoutLongPassword(request);
+        if (publish(event -> event.connect(connection, bounded))) {
             return true;
         }
         connection.input().phase(Phase.NEW);

@@ -21,8 +21,11 @@ import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,7 @@ public final class ClientConnection implements Caller, CommandClient {
     private @Nullable AuthInfo authInfo;
 
     private @Nullable HeldEvents held;
+    private @Nullable RelayState relay;
     /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
 
@@ -213,8 +217,33 @@ public final class ClientConnection implements Caller, CommandClient {
 
     public void negotiate(ConnectRequest request) {
         handshake = new Handshake(
-                request.protocolVersion() & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE),
+                request.protocolVersion()
+                        & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE | RelayConnect.ABILITY),
                 request.hasReadOnly());
+        if (input.relay() != null || (request.protocolVersion() & RelayConnect.ABILITY) != 0) {
+            relay = new RelayState();
+        }
+    }
+
+    /** Returns whether the peer is a relay, which receives notices and may move its session. */
+    public boolean isRelayed() {
+        return relay != null;
+    }
+
+    /** Returns the state of a connection that {@link #isRelayed}. */
+    public RelayState relay() {
+        return Objects.requireNonNull(relay, "relay");
+    }
+
+    /** Returns the flags for a notice. */
+    int relayFlags() {
+        boolean movable = relay().fenced && !hasLocalSession();
+        return (movable ? RelayNotice.MOVABLE : 0) | (input.extendedMultiRead ? RelayNotice.EXTENDED_MULTI_READ : 0);
+    }
+
+    /** Closes the connection because of its input. Thread-safe. */
+    public void closeDeliberately() {
+        transport.close();
     }
 
     /** Returns whether the connect request came from Zookit's client. */

@@ -1,5 +1,8 @@
 package io.zookit.pipeline.connection;
 
+import io.zookit.wire.RelayConnect;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The part of a connection that its transport thread owns: the position in the incoming stream. The state thread
  * changes the phase only during {@link Phase#CONNECTING}, in which the transport thread does not read.
@@ -18,6 +21,7 @@ public final class ConnectionInput {
     }
 
     private Phase phase = Phase.NEW;
+    private @Nullable RelayConnect relay;
     private long readNanos;
     private long receivedBytes;
 
@@ -67,5 +71,14 @@ public final class ConnectionInput {
     /** Returns whether the client uses the extended form of multiRead. */
     public boolean usesExtendedMultiRead() {
         return extendedMultiRead;
+    }
+
+    /** Returns the first frame if it was a relay's, and {@code null} otherwise. */
+    public @Nullable RelayConnect relay() {
+        return relay;
+    }
+
+    public void relay(@Nullable RelayConnect first) {
+        relay = first;
     }
 }

@@ -8,7 +8,9 @@ import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.ConnectResponse;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayNotice;
 import io.zookit.wire.ReplyHeader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +151,32 @@ public final class ReplyStage {
         }
     }
 
+    /** Writes a notice that does not advance the relay's cursor. Does nothing if the peer is not a relay. */
+    public void notice(ClientConnection connection, RelayNotice.Kind kind, byte[] data) {
+        notice(connection, kind, 0, data);
+    }
+
+    /** Writes a notice. All events and responses to writes up to the zxid must have been written. */
+    public void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, byte[] data) {
+        if (connection.isRelayed() && !connection.relay().ended && !connection.isClosed()) {
+            new RelayNotice(kind, zxid, connection.relayFlags(), data)
+                    .write(connection == replying ? eventsBeforeReply : output(connection));
+        }
+    }
+
+    /** Like {@link #disconnect}, but tells a relay the reason, and whether to try another member (LEAVE) or not (CLOSE). */
+    public void refuse(ClientConnection connection, RelayNotice.Kind kind, String reason) {
+        lastNotice(connection, kind, reason);
+        disconnect(connection);
+    }
+
+    private void lastNotice(ClientConnection connection, RelayNotice.Kind kind, String reason) {
+        if (connection.isRelayed()) {
+            notice(connection, kind, reason.getBytes(StandardCharsets.UTF_8));
+            connection.relay().ended = true;
+        }
+    }
+
     /** Writes a watch event, or adds it to the connection's backlog if there are many events or its client is behind. */
     void event(ClientConnection connection, WatchEventType type, String path, long zxid) {
         int length = eventFrame.select(type, path, zxid);
@@ -182,8 +210,11 @@ public final class ReplyStage {
         unread.abort(connection);
     }
 
-    /** Closes a connection after its buffered output has been sent. */
+    /** Closes a connection after its buffered output has been sent. A relay passes the close on to its client. */
     public void close(ClientConnection connection) {
+        if (connection.session() != null) {
+            lastNotice(connection, RelayNotice.Kind.CLOSE, "the member has closed the connection");
+        }
         handOver(connection);
         unread.close(connection);
     }

@@ -1,0 +1,145 @@
+package io.zookit.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first frame of a relay: a gateway or a client that moves its session between members. It starts like a connect
+ * request with the highest possible zxid, so a server without this extension closes the connection.
+ *
+ * @param connect the client's request
+ * @param heartbeatMillis the interval of {@link RelayNotice.Kind#HEARTBEAT}; 0 requests the default
+ * @param client the client for which a gateway connects, or {@code null} if the relay is the client
+ * @param ticket the data of the latest {@link RelayNotice.Kind#TICKET}, or empty
+ * @param move the condition for resuming the session, or {@code null} to open or resume it as any client does
+ */
+public record RelayConnect(
+        ConnectRequest connect,
+        int heartbeatMillis,
+        @Nullable ForwardedClient client,
+        byte[] ticket,
+        @Nullable Move move) {
+    /** The protocol version bit that requests notices in an ordinary connect request. The response repeats it. */
+    public static final int ABILITY = 1 << 11;
+
+    /** The heartbeat interval of a connection that has not chosen one. */
+    public static final int DEFAULT_HEARTBEAT_MILLIS = 1_000;
+
+    /** The maximum length of the frame. */
+    public static final int BYTES_MAX = 64 << 10;
+
+    private static final int MAGIC = 0x5A4B_0001;
+    private static final int CERTIFICATES_MAX = 16;
+    private static final int CXID_MARK = 0x3F00_0000;
+    private static final int CXID_MASK = 0x00FF_FFFF;
+
+    /**
+     * The client of a gateway.
+     *
+     * @param address its IP address: 4 or 16 bytes
+     * @param secure whether it is connected to the gateway with TLS
+     * @param certificates its verified chain in DER, starting with its own certificate; empty if it has none
+     */
+    public record ForwardedClient(byte[] address, int port, boolean secure, List<byte[]> certificates) {}
+
+    /**
+     * The condition of a move.
+     *
+     * @param cursor the zxid up to which the relay has received all events and all responses to writes
+     * @param attempt from 1 to {@link #ATTEMPT_MAX}, and higher than in each earlier frame of this relay
+     * @param flags the flags of the latest notice
+     * @param hasWatches whether the relay will restore watches
+     * @param hasWrites whether the relay has sent writes whose responses it has not received
+     */
+    public record Move(long cursor, int attempt, int flags, boolean hasWatches, boolean hasWrites) {
+        /** The highest attempt number. */
+        public static final int ATTEMPT_MAX = 1 << 21;
+    }
+
+    /** Returns the cxid under which a relay's write is logged. The writes in flight must have different values. */
+    public static int cxid(int xid) {
+        return CXID_MARK | (xid & CXID_MASK);
+    }
+
+    /** Returns whether a connect request is the start of this frame, whose remainder {@link #read} reads. */
+    public static boolean isPrefix(ConnectRequest request) {
+        return request.protocolVersion() == MAGIC && request.lastZxidSeen() == Long.MAX_VALUE;
+    }
+
+    /** Writes the whole frame. */
+    public void write(JuteWriter writer) {
+        int frame = writer.beginFrame();
+        new ConnectRequest(MAGIC, Long.MAX_VALUE, 0, 0, new byte[0], false, true).writePayload(writer);
+        int nested = writer.beginFrame();
+        connect.writePayload(writer);
+        writer.endFrame(nested);
+        writer.writeInt(heartbeatMillis);
+        writer.writeBoolean(client != null);
+        if (client != null) {
+            writer.writeBuffer(client.address());
+            writer.writeInt(client.port());
+            writer.writeBoolean(client.secure());
+            writer.writeInt(client.certificates().size());
+            client.certificates().forEach(writer::writeBuffer);
+        }
+        writer.writeBuffer(ticket);
+        writer.writeBoolean(move != null);
+        if (move != null) {
+            writer.writeLong(move.cursor());
+            writer.writeInt(move.attempt());
+            writer.writeInt(move.flags());
+            writer.writeBoolean(move.hasWatches());
+            writer.writeBoolean(move.hasWrites());
+        }
+        writer.endFrame(frame);
+    }
+
+    /**
+     * Reads what follows the {@linkplain #isPrefix prefix}. Trailing bytes are ignored.
+     *
+     * @throws WireFormatException if the frame is malformed or too long
+     */
+    public static RelayConnect read(JuteReader reader) {
+        require(reader.remaining() <= BYTES_MAX, "length");
+        ConnectRequest connect = ConnectRequest.read(JuteReader.of(readBytes(reader)));
+        int heartbeatMillis = reader.readInt();
+        ForwardedClient client = reader.readBoolean() ? readClient(reader) : null;
+        byte[] ticket = readBytes(reader);
+        Move move = reader.readBoolean() ? readMove(reader) : null;
+        require(move == null || connect.sessionId() != 0, "session id");
+        return new RelayConnect(connect, heartbeatMillis, client, ticket, move);
+    }
+
+    private static ForwardedClient readClient(JuteReader reader) {
+        byte[] address = readBytes(reader);
+        int port = reader.readInt();
+        require((address.length == 4 || address.length == 16) && port >= 0 && port <= 0xFFFF, "client address");
+        boolean secure = reader.readBoolean();
+        int count = reader.readInt();
+        require(count >= 0 && count <= CERTIFICATES_MAX, "number of certificates");
+        List<byte[]> certificates = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            certificates.add(readBytes(reader));
+        }
+        return new ForwardedClient(address, port, secure, List.copyOf(certificates));
+    }
+
+    private static Move readMove(JuteReader reader) {
+        Move move = new Move(
+                reader.readLong(), reader.readInt(), reader.readInt(), reader.readBoolean(), reader.readBoolean());
+        require(move.attempt() > 0 && move.attempt() <= Move.ATTEMPT_MAX, "attempt number");
+        return move;
+    }
+
+    static byte[] readBytes(JuteReader reader) {
+        byte[] bytes = reader.readBuffer();
+        return bytes == null ? new byte[0] : bytes;
+    }
+
+    private static void require(boolean valid, String field) {
+        if (!valid) {
+            throw new WireFormatException("an invalid " + field);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.zookit.wire;
+
+import io.zookit.model.ErrorCode;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A message from a member to a relay (see {@link RelayConnect}). Its frame starts with {@link Xid#RELAY_NOTICE}, which
+ * also distinguishes it from a connect response.
+ *
+ * @param zxid all events and responses to writes up to this zxid precede the notice; 0 if it makes no such statement
+ * @param flags the current state of the connection
+ * @param data a ticket, a reason in UTF-8, or empty
+ */
+public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
+    /** The flag of a connection whose session can be moved. */
+    public static final int MOVABLE = 1;
+
+    /** The flag of a connection that uses the extended form of multiRead. */
+    public static final int EXTENDED_MULTI_READ = 2;
+
+    /** The type of a notice. */
+    public enum Kind {
+        /** The member is running. A relay treats unknown types like this one. */
+        HEARTBEAT(0),
+        /** The member is about to close the connection, and the relay should use another member. */
+        LEAVE(1),
+        /** The relay must not move the session, and must close its client's connection. */
+        CLOSE(2),
+        /** The data replaces the relay's ticket. */
+        TICKET(3);
+
+        private final int code;
+
+        Kind(int code) {
+            this.code = code;
+        }
+
+        private static Kind of(int code) {
+            for (Kind kind : values()) {
+                if (kind.code == code) {
+                    return kind;
+                }
+            }
+            return HEARTBEAT;
+        }
+    }
+
+    /** Returns the reason for a LEAVE or CLOSE, for log messages. */
+    public String reason() {
+        return new String(data, StandardCharsets.UTF_8);
+    }
+
+    /** Writes the whole frame. */
+    public void write(JuteWriter writer) {
+        int frame = writer.beginFrame();
+        ReplyHeader.write(writer, Xid.RELAY_NOTICE, zxid, ErrorCode.OK);
+        writer.writeInt(kind.code);
+        writer.writeInt(flags);
+        writer.writeBuffer(data);
+        writer.endFrame(frame);
+    }
+
+    /**
+     * Reads the payload of the frame, starting at the xid.
+     *
+     * @throws WireFormatException if the payload is too short
+     */
+    public static RelayNotice read(JuteReader reader) {
+        reader.readInt();
+        long zxid = reader.readLong();
+        reader.readInt();
+        return new RelayNotice(Kind.of(reader.readInt()), zxid, reader.readInt(), RelayConnect.readBytes(reader));
+    }
+}
