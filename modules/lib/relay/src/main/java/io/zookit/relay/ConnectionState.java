@@ -1,0 +1,204 @@
+package io.zookit.relay;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.relay.Request.Kind;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
+import io.zookit.wire.WireFormatException;
+import io.zookit.wire.Xid;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A copy of what a member stores for a connection, from which another member can continue: the credentials, and the watches as they were at the
+ * <em>cursor</em>. That is the zxid up to which all events and all responses to writes have arrived.
+ */
+final class ConnectionState {
+    private static final int NODE_DELETED = 2;
+    private static final int NODE_CHILDREN_CHANGED = 4;
+    /** The offset of the body in a request frame. */
+    private static final int BODY = 3 * Integer.BYTES;
+
+    private final long bytesMax;
+    private final RequestQueue requests;
+    private final WatchSet watches = new WatchSet();
+    /** The watches that the client's own setWatches request, which is still in flight, has fired. */
+    private final WatchSet firedByRestore = new WatchSet();
+    /** The accepted auth packets by their bodies. */
+    private final Map<ByteBuffer, byte[]> credentials = new LinkedHashMap<>();
+    /** The delivered events of the transaction after the cursor. */
+    private final List<Event> delivered = new ArrayList<>();
+    /** How many of those events the current member has sent. */
+    private int received;
+
+    private long cursor;
+    private int flags;
+    private long bytes;
+    private byte[] ticket = new byte[0];
+    private boolean needsTicket;
+    /** Why the session can never be moved again, or {@code null}. */
+    private @Nullable String pinned;
+
+    private record Event(int type, String path) {
+        int firedKinds() {
+            return switch (type) {
+                case NODE_DELETED -> WatchSet.DATA | WatchSet.CHILD;
+                case NODE_CHILDREN_CHANGED -> WatchSet.CHILD;
+                default -> WatchSet.DATA;
+            };
+        }
+
+        long heapBytes() {
+            return Frames.ENTRY_BYTES + 2L * path.length();
+        }
+    }
+
+    ConnectionState(long bytesMax, RequestQueue requests) {
+        this.bytesMax = bytesMax;
+        this.requests = requests;
+    }
+
+    void advance(long zxid) {
+        if (zxid > cursor) {
+            cursor = zxid;
+            for (Event event : delivered) {
+                watches.remove(event.path(), event.firedKinds());
+                bytes -= event.heapBytes();
+            }
+            delivered.clear();
+            received = 0;
+        }
+    }
+
+    void notice(RelayNotice notice) {
+        advance(notice.zxid());
+        flags = notice.flags();
+        if (notice.kind() == RelayNotice.Kind.TICKET) {
+            ticket = notice.data();
+            needsTicket = false;
+        }
+    }
+
+    /** Records an event. Returns false if the client has already received it from the previous member. */
+    boolean event(long zxid, JuteReader body) {
+        int type = body.readInt();
+        body.readInt();
+        Event event = new Event(type, body.readRequiredString());
+        advance(zxid - 1);
+        if (zxid > cursor && received < delivered.size()) {
+            if (!delivered.get(received++).equals(event)) {
+                throw new WireFormatException("the replayed events differ from the delivered ones");
+            }
+            return false;
+        }
+        Request oldest = requests.oldest();
+        if (pinned != null) {
+            return true;
+        } else if (zxid > cursor) {
+            delivered.add(event);
+            received++;
+            bytes += event.heapBytes();
+        } else if (zxid <= 0 && oldest != null && oldest.restoresWatches()) {
+            firedByRestore.add(event.path(), event.firedKinds());
+        } else {
+            // The member has withheld this event until the client renewed its credentials.
+            watches.remove(event.path(), event.firedKinds());
+        }
+        enforceLimit();
+        return true;
+    }
+
+    void sent(Request request) {
+        if (request.kind() == Kind.UNKNOWN) {
+            pin("the session has used operation " + request.opcode());
+        }
+        needsTicket |= request.kind() == Kind.SASL;
+    }
+
+    void completed(Request request, int error, JuteReader response) {
+        if (pinned != null) {
+            return;
+        } else if (error == ErrorCode.SESSION_EXPIRED.code() || (error != 0 && request.authenticates())) {
+            pin("the member has rejected the session with error " + error);
+        } else if (request.kind() == Kind.AUTH && response.remaining() > 0) {
+            pin("an authentication with challenges cannot be repeated");
+        } else if (request.kind() == Kind.AUTH) {
+            byte[] frame = request.frame();
+            if (credentials.putIfAbsent(ByteBuffer.wrap(frame).position(BODY), frame) == null) {
+                bytes += Frames.heapBytes(frame);
+            }
+        } else if (request.kind() == Kind.READ) {
+            updateWatches(request, error, response);
+        }
+        enforceLimit();
+    }
+
+    private void updateWatches(Request request, int error, JuteReader response) {
+        try {
+            if (!request.is(OpCode.MULTI_READ)) {
+                WatchRequests.apply(request, error, firedByRestore, watches);
+            } else if (error == 0 && (flags & RelayNotice.EXTENDED_MULTI_READ) != 0) {
+                WatchRequests.applyMultiRead(request.body(), response, watches);
+            }
+        } catch (WireFormatException unknown) {
+            pin("the session's watches are unknown: " + unknown.getMessage());
+        }
+        firedByRestore.clear();
+    }
+
+    private void enforceLimit() {
+        if (bytes() > bytesMax) {
+            pin("the session's watches and credentials exceed " + bytesMax + " bytes");
+        }
+    }
+
+    /** Keeps the session on its member for good, and releases the copy. */
+    void pin(String reason) {
+        pinned = reason;
+        watches.clear();
+        firedByRestore.clear();
+        credentials.values().forEach(frame -> bytes -= Frames.heapBytes(frame));
+        credentials.clear();
+    }
+
+    /** Returns why the client could notice a move now, or {@code null} if it could not. */
+    @Nullable
+    String obstacle() {
+        if (pinned != null) {
+            return pinned;
+        } else if ((flags & RelayNotice.MOVABLE) == 0) {
+            return "the member does not allow the session to move";
+        } else if (needsTicket || requests.oldestIs(Kind.SASL)) {
+            return "there is no ticket for the SASL identity";
+        }
+        return firedByRestore.isEmpty() ? null : "a setWatches request is partly complete";
+    }
+
+    RelayConnect.Move condition(int attempt) {
+        return new RelayConnect.Move(cursor, attempt, flags, !watches.isEmpty(), requests.oldestIs(Kind.WRITE));
+    }
+
+    /** Sends the credentials, the watches and the requests in flight to a new member. Returns the number of auth packets. */
+    int replay(Consumer<byte[]> member) {
+        received = 0;
+        credentials.values().forEach(member);
+        watches.restore(member);
+        requests.resend(watches.setWatches(Xid.RELAY_RESUME, List.of()), member);
+        return credentials.size();
+    }
+
+    byte[] ticket() {
+        return ticket;
+    }
+
+    long bytes() {
+        return bytes + watches.bytes() + firedByRestore.bytes() + ticket.length;
+    }
+}

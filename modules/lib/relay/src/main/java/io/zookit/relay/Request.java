@@ -1,0 +1,109 @@
+package io.zookit.relay;
+
+import io.zookit.model.OpCode;
+import io.zookit.wire.ChangesRequest;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.WireFormatException;
+import io.zookit.wire.Xid;
+
+/** A client's request that has no response yet. */
+record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis) {
+    // The opcodes of ClickHouse Keeper.
+    static final int FILTERED_LIST = 500;
+    static final int CHECK_NOT_EXISTS = 501;
+    static final int CREATE_IF_NOT_EXISTS = 502;
+    static final int REMOVE_RECURSIVE = 503;
+    static final int CHECK_STAT = 504;
+    static final int TRY_REMOVE = 505;
+    static final int LIST_WITH_DATA = 506;
+    static final int LIST_RECURSIVE = 507;
+
+    /** Determines when a request may be sent, and how it is repeated after a move. */
+    enum Kind {
+        /** Can be executed again. */
+        READ,
+        /** Becomes a transaction, which the next member can look up. */
+        WRITE,
+        /** May get its response out of order. */
+        PING,
+        /** Changes the identities, and is sent again to each member. */
+        AUTH,
+        /** Changes the identities, and cannot be repeated. */
+        SASL,
+        /** May leave state on the member that the relay cannot restore. */
+        UNKNOWN
+    }
+
+    static Request of(byte[] frame, long now) {
+        JuteReader header = Frames.payload(frame);
+        int xid = header.readInt();
+        int opcode = header.readInt();
+        if (xid == Xid.NOTIFICATION || (xid <= Xid.RELAY_NOTICE && xid >= Xid.RELAY_RESUME)) {
+            throw new WireFormatException("a request has the reserved xid " + xid);
+        }
+        return new Request(frame, xid, opcode, kindOf(opcode), now);
+    }
+
+    private static Kind kindOf(int opcode) {
+        OpCode standard = OpCode.ofCode(opcode);
+        if (standard == null) {
+            return switch (opcode) {
+                case FILTERED_LIST,
+                        CHECK_NOT_EXISTS,
+                        CHECK_STAT,
+                        LIST_WITH_DATA,
+                        LIST_RECURSIVE,
+                        ChangesRequest.NUMBER -> Kind.READ;
+                case CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE, TRY_REMOVE -> Kind.WRITE;
+                default -> Kind.UNKNOWN;
+            };
+        }
+        return switch (standard) {
+            case EXISTS,
+                    GET_DATA,
+                    GET_ACL,
+                    GET_CHILDREN,
+                    GET_CHILDREN2,
+                    SYNC,
+                    MULTI_READ,
+                    GET_EPHEMERALS,
+                    GET_ALL_CHILDREN_NUMBER,
+                    WHO_AM_I,
+                    CHECK_WATCHES,
+                    REMOVE_WATCHES,
+                    SET_WATCHES,
+                    SET_WATCHES2,
+                    ADD_WATCH -> Kind.READ;
+            case CREATE,
+                    CREATE2,
+                    CREATE_CONTAINER,
+                    CREATE_TTL,
+                    DELETE,
+                    SET_DATA,
+                    SET_ACL,
+                    MULTI,
+                    RECONFIG,
+                    CLOSE_SESSION -> Kind.WRITE;
+            case PING -> Kind.PING;
+            case AUTH -> Kind.AUTH;
+            case SASL -> Kind.SASL;
+            case CREATE_SESSION, ERROR, NOTIFICATION, CHECK, DELETE_CONTAINER -> Kind.UNKNOWN;
+        };
+    }
+
+    boolean is(OpCode code) {
+        return opcode == code.code();
+    }
+
+    boolean authenticates() {
+        return kind == Kind.AUTH || kind == Kind.SASL;
+    }
+
+    boolean restoresWatches() {
+        return is(OpCode.SET_WATCHES) || is(OpCode.SET_WATCHES2);
+    }
+
+    JuteReader body() {
+        return Frames.after(2 * Integer.BYTES, frame);
+    }
+}
