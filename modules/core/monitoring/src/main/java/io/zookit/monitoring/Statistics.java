@@ -60,6 +60,9 @@ public final class Statistics {
     private long bytesBeforeReset;
     private long connectionsGone;
     private long resumed;
+    private long relayMoves;
+    private long refusedRelayMoves;
+    private long recoveredWrites;
     private long connectRequests;
     private long sessionsExpired;
     private long connectionsWithoutSessionExpired;
@@ -147,6 +150,21 @@ public final class Statistics {
         resumed++;
     }
 
+    /** Counts a completed move of a relay's session to this server. */
+    public void countRelayMove() {
+        relayMoves++;
+    }
+
+    /** Counts a refused move of a relay's session. */
+    public void countRefusedRelayMove() {
+        refusedRelayMoves++;
+    }
+
+    /** Counts a resent write that has received its original response. */
+    public void countRecoveredWrite() {
+        recoveredWrites++;
+    }
+
     /** Records a read of an existing znode. */
     public void countRead(String path, long replyBytes) {
         reads.add(path, replyBytes);
@@ -225,6 +243,9 @@ public final class Statistics {
         watchBytes = 0;
         connectionsGone = 0;
         resumed = 0;
+        relayMoves = 0;
+        refusedRelayMoves = 0;
+        recoveredWrites = 0;
         connectRequests = 0;
         sessionsExpired = 0;
         connectionsWithoutSessionExpired = 0;
@@ -389,6 +410,9 @@ public final class Statistics {
         measurements.put("connection_drop_count", connectionsGone);
         measurements.put("connection_request_count", connectRequests);
         measurements.put("connection_revalidate_count", resumed);
+        measurements.put("session_moves", relayMoves);
+        measurements.put("session_moves_refused", refusedRelayMoves);
+        measurements.put("session_move_recovered_writes", recoveredWrites);
         measurements.put("sessionless_connections_expired", connectionsWithoutSessionExpired);
         measurements.put("stale_sessions_expired", sessionsExpired);
     }

@@ -82,7 +82,7 @@ final class ClientStages {
         controller = role.isStandalone()
                 ? null
                 : new MemberController(
-                        role, server.ensemble(), this::connections, replies, state.tasks, state.attributes);
+                        role, server.ensemble(), this::connections, state.relays, state.tasks, state.attributes);
         reloads = new ReloadRequests(parts.threads().apply("reload"), parts.random());
 
         // ACCEPT, DECODE and AUTHENTICATE.
@@ -149,6 +149,7 @@ final class ClientStages {
                 handshakes,
                 TimedTask.of(now -> authenticate.denyTimedOut(now, replies), now -> authenticate.nextDeadlineMillis()),
                 TimedTask.of(now -> commandRunner.continueResponses(), commandRunner::nextDeadlineMillis),
+                state.relays,
                 state.heap,
                 new MemoryShedder(
                         memory,

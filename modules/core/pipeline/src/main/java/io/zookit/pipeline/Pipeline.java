@@ -18,6 +18,7 @@ import io.zookit.pipeline.schedule.RunningTask;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.session.RelayHeartbeats;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
@@ -36,6 +37,8 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -293,8 +296,26 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
+    /** Asks gateways and other relays to move their sessions to other members, and waits briefly until they have left. */
+    public void dismissRelays() {
+        if (closed || stages.server.role().isStandalone() || stages.relays.count() == 0) {
+            return;
+        }
+        CountDownLatch left = new CountDownLatch(1);
+        stages.tasks.addAndSchedule(() -> {
+            stages.server.role().draining(true);
+            stages.relays.dismissAll(left::countDown);
+        });
+        try {
+            // A relay that is late moves when its connection closes.
+            left.await(RelayHeartbeats.LEAVE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /**
-     * Stops the consensus, as the first step of a graceful shutdown. The other members can then elect a leader while
+     * Stops the consensus, early in a graceful shutdown. The other members can then elect a leader while
      * this server closes its connections. Idempotent.
      */
     public void leaveEnsemble() {

@@ -52,6 +52,7 @@ import io.zookit.pipeline.role.ContainerReaper;
 import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.session.PendingConnects;
+import io.zookit.pipeline.session.RelayHeartbeats;
 import io.zookit.pipeline.session.SessionLeases;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.session.SessionOwners;
@@ -116,6 +117,7 @@ final class StateStages {
     final SessionLeases leases;
     final SessionTracker tracker;
     final PendingConnects pendingConnects;
+    final RelayHeartbeats relays;
     final SessionLifecycle sessions;
     final WritePath writes;
     final LeaderRequestHandler leader;
@@ -135,6 +137,7 @@ final class StateStages {
         ChildListCache childLists = new ChildListCache(sizes.childLists(), sizes.childListBytes());
         ReplicaState state = new ReplicaState(
                 recovered.tree(), recovered.sessions(), parts.random().nextLong(), childLists);
+        state.history(recovered.history());
         ServerRole role = new ServerRole(ensemble == null);
         Statistics statistics = new Statistics();
         long snapshotZxid = recovered.snapshotZxid();
@@ -205,7 +208,9 @@ final class StateStages {
         leases = new SessionLeases(server, channel, owners, runQueue);
         tracker = new SessionTracker(server, parts.expiry(), leases, proposals, propose, replies);
         pendingConnects = new PendingConnects(replies, parts.passwords());
-        sessions = new SessionLifecycle(server, scope, ids, pendingConnects, tracker, owners, forwarder, replies);
+        relays = new RelayHeartbeats(server, replies);
+        sessions =
+                new SessionLifecycle(server, scope, ids, pendingConnects, tracker, owners, forwarder, replies, relays);
         writes = new WritePath(
                 role, txnFactory, propose, proposals, forwarder, responses, replies, extensions::isLeaderCapable);
         Operations forwardable = new Operations(MemberControl.NONE, extensions.extensions());

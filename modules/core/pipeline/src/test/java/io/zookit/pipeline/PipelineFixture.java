@@ -48,6 +48,7 @@ import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.session.PendingConnects;
+import io.zookit.pipeline.session.RelayHeartbeats;
 import io.zookit.pipeline.session.SessionLeases;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.session.SessionOwners;
@@ -152,7 +153,16 @@ public final class PipelineFixture {
         leases = new SessionLeases(server, channel, owners, runQueue);
         tracker = new SessionTracker(server, expiry, leases, proposals, propose, replies);
         pendingConnects = new PendingConnects(replies, passwords);
-        sessions = new SessionLifecycle(server, scope, ids, pendingConnects, tracker, owners, forwarder, replies);
+        sessions = new SessionLifecycle(
+                server,
+                scope,
+                ids,
+                pendingConnects,
+                tracker,
+                owners,
+                forwarder,
+                replies,
+                new RelayHeartbeats(server, replies));
         connects = new ConnectHandler(
                 server,
                 sessions,

@@ -172,6 +172,7 @@ public final class ZookitServer implements AutoCloseable {
         running.push(pipeline::close);
         running.push(transport::close);
         running.push(pipeline::leaveEnsemble);
+        running.push(pipeline::dismissRelays);
         running.push(storage::closesSoon);
         pipeline.start(
                 new ClientAddresses(identity.clients(), identity.secureClients(), config.clientPortListenBacklog()));

@@ -13,7 +13,7 @@ import java.util.List;
  * of its time copying those objects under write load.
  */
 final class ChangePage {
-    /** The header of a change: the zxid, the kind, an index into {@link #acls}, and the length of the path. */
+    /** The header of a change: the zxid, the kind, two 16-bit indexes into {@link #acls}, and the length of the path. */
     private static final int HEADER_BYTES = Long.BYTES + 1 + 2 * Integer.BYTES;
 
     private static final int ZXID = 0;
@@ -51,16 +51,27 @@ final class ChangePage {
     }
 
     /** Appends a change. The caller must have checked {@link #hasRoom}. */
-    void add(long zxid, Kind kind, String path, AclTable.SharedAcl acl) {
-        if (acls.get(acls.size() - 1) != acl.list) {
-            acls.add(acl.list);
-            aclBytes += acl.bytes;
-        }
+    void add(long zxid, Kind kind, String path, AclTable.SharedAcl acl, AclTable.SharedAcl parentAcl) {
         int start = changes.position();
         int end = NameBytes.write(path, 0, path.length(), changes.array(), start + HEADER_BYTES);
-        changes.putLong(zxid).put(codeOf(kind)).putInt(acls.size() - 1).putInt(end - start - HEADER_BYTES);
+        changes.putLong(zxid)
+                .put(codeOf(kind))
+                .putChar(indexOf(acl))
+                .putChar(indexOf(parentAcl))
+                .putInt(end - start - HEADER_BYTES);
         changes.position(end);
         lastZxid = zxid;
+    }
+
+    private char indexOf(AclTable.SharedAcl acl) {
+        for (int i = acls.size() - 1; i >= Math.max(0, acls.size() - 2); i--) {
+            if (acls.get(i) == acl.list) {
+                return (char) i;
+            }
+        }
+        acls.add(acl.list);
+        aclBytes += acl.bytes;
+        return (char) (acls.size() - 1);
     }
 
     private static byte codeOf(Kind kind) {
@@ -114,6 +125,11 @@ final class ChangePage {
     /** Decodes the change at an offset. */
     Change change(int place) {
         String path = NameBytes.text(changes.array(), place + HEADER_BYTES, changes.getInt(place + PATH_BYTES));
-        return new Change(zxid(place), kindOf(changes.get(place + KIND)), path, acls.get(changes.getInt(place + ACL)));
+        return new Change(
+                zxid(place),
+                kindOf(changes.get(place + KIND)),
+                path,
+                acls.get(changes.getChar(place + ACL)),
+                acls.get(changes.getChar(place + ACL + Character.BYTES)));
     }
 }

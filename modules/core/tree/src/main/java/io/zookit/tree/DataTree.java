@@ -304,7 +304,7 @@ public final class DataTree {
         if (create.type() == OpCode.CREATE_TTL) {
             ttlZnodesCreated++;
         }
-        changes.add(header.zxid(), RecentChanges.Kind.CREATED, path, node.sharedAcl);
+        changes.add(header.zxid(), RecentChanges.Kind.CREATED, path, node.sharedAcl, parent.sharedAcl);
         if (listener != TreeListener.NONE) {
             listener.created(path, node.acl(), path.substring(0, parentLength), parent.acl());
         }
@@ -365,7 +365,7 @@ public final class DataTree {
             ttlZnodesDeleted++;
         }
         znodes.remove(parent, path, node);
-        changes.add(header.zxid(), RecentChanges.Kind.DELETED, path, node.sharedAcl);
+        changes.add(header.zxid(), RecentChanges.Kind.DELETED, path, node.sharedAcl, parent.sharedAcl);
         if (listener != TreeListener.NONE) {
             listener.deleted(path, node.acl(), path.substring(0, parentLength), parent.acl());
         }
@@ -380,7 +380,7 @@ public final class DataTree {
             return Outcome.failed(set, set.path(), ErrorCode.NO_NODE);
         }
         znodes.setData(node, header, set, predicted);
-        changes.add(header.zxid(), RecentChanges.Kind.DATA_CHANGED, set.path(), node.sharedAcl);
+        changes.add(header.zxid(), RecentChanges.Kind.DATA_CHANGED, set.path(), node.sharedAcl, node.sharedAcl);
         listener.dataChanged(set.path(), node.acl());
         return Outcome.done(set, set.path(), node.stat());
     }

@@ -28,8 +28,9 @@ public final class RecentChanges {
      * @param zxid the zxid of the transaction, which may have made other changes too
      * @param path the path of the znode
      * @param acl the znode's ACL at the time of the change
+     * @param parentAcl the parent's ACL at the time of a creation or deletion
      */
-    public record Change(long zxid, Kind kind, String path, List<Acl> acl) {}
+    public record Change(long zxid, Kind kind, String path, List<Acl> acl, List<Acl> parentAcl) {}
 
     /** The zxids that a change of epoch has skipped: those strictly between two consecutive transactions. */
     private record Gap(long after, long before) {
@@ -109,7 +110,7 @@ public final class RecentChanges {
         knownAfter = zxid;
     }
 
-    void add(long zxid, Kind kind, String path, AclTable.SharedAcl acl) {
+    void add(long zxid, Kind kind, String path, AclTable.SharedAcl acl, AclTable.SharedAcl parentAcl) {
         if (bytesMax == 0) {
             knownAfter = zxid;
             return;
@@ -121,7 +122,7 @@ public final class RecentChanges {
             bytes += page.bytes();
         }
         int before = page.bytes();
-        page.add(zxid, kind, path, acl);
+        page.add(zxid, kind, path, acl, parentAcl);
         bytes += page.bytes() - before;
     }
 

@@ -202,7 +202,7 @@ public final class DecodeStage {
     private boolean refuse(ClientConnection connection, String reason) {
         LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
         connection.input().phase(Phase.ENDED);
-        connection.closeDeliberately();
+        connection.closeDeliberately(reason);
         return false;
     }
 

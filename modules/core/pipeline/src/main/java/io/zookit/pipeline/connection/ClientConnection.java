@@ -216,12 +216,14 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     public void negotiate(ConnectRequest request) {
-        handshake = new Handshake(
-                request.protocolVersion()
-                        & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE | RelayConnect.ABILITY),
-                request.hasReadOnly());
-        if (input.relay() != null || (request.protocolVersion() & RelayConnect.ABILITY) != 0) {
+        int options = request.protocolVersion() & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE);
+        // Servers accept any protocol version, and a client that sends an arbitrary one would not understand notices.
+        boolean wantsNotices = request.protocolVersion() == (options | RelayConnect.ABILITY);
+        handshake = new Handshake(wantsNotices ? request.protocolVersion() : options, request.hasReadOnly());
+        if (input.relay() != null || wantsNotices) {
             relay = new RelayState();
+            RelayConnect.Move move = move();
+            input.extendedMultiRead = move != null && (move.flags() & RelayNotice.EXTENDED_MULTI_READ) != 0;
         }
     }
 
@@ -235,15 +237,48 @@ public final class ClientConnection implements Caller, CommandClient {
         return Objects.requireNonNull(relay, "relay");
     }
 
-    /** Returns the flags for a notice. */
-    int relayFlags() {
-        boolean movable = relay().fenced && !hasLocalSession();
-        return (movable ? RelayNotice.MOVABLE : 0) | (input.extendedMultiRead ? RelayNotice.EXTENDED_MULTI_READ : 0);
+    /** Returns the condition under which a relay resumes its session, or {@code null} if there is none. */
+    public RelayConnect.@Nullable Move move() {
+        RelayConnect first = input.relay();
+        return first == null ? null : first.move();
     }
 
-    /** Closes the connection because of its input. Thread-safe. */
-    public void closeDeliberately() {
-        transport.close();
+    /** Returns whether a relay has moved here and has not yet received all that it missed. */
+    public boolean isReplaying() {
+        return relay != null && relay.replay != null;
+    }
+
+    /** Returns whether another member could continue this relay's connection. */
+    public boolean isMovable() {
+        return relay().fenced
+                && session != null
+                && !session.isLocal()
+                && !session.isUpgrading()
+                && (held == null || held.heapBytes() == 0);
+    }
+
+    /** Returns the cxid for a write in an ensemble. It tells all members whether to retain the outcome. */
+    public int cxid(int xid) {
+        return relay == null ? xid : RelayConnect.cxid(xid);
+    }
+
+    private void announceFlags() {
+        replies.notice(this, RelayNotice.Kind.HEARTBEAT, new byte[0]);
+    }
+
+    /** Returns the flags for a notice. */
+    int relayFlags() {
+        return (isMovable() ? RelayNotice.MOVABLE : 0)
+                | (input.extendedMultiRead ? RelayNotice.EXTENDED_MULTI_READ : 0);
+    }
+
+    /** Closes the connection because of its input. Call on the transport thread. */
+    public void closeDeliberately(String reason) {
+        if (relay == null) {
+            transport.close();
+        } else {
+            relay.invalidInput = reason;
+        }
     }
 
     /** Returns whether the connect request came from Zookit's client. */
@@ -291,9 +326,10 @@ public final class ClientConnection implements Caller, CommandClient {
         return false;
     }
 
-    /** Returns the heap of the authenticated identities, and of the events that wait for their renewal. */
+    /** Returns the heap of the authenticated identities, the events that wait for their renewal, and a replay. */
     public long authenticatedBytes() {
-        return authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes());
+        long replayBytes = relay == null || relay.replay == null ? 0 : relay.replay.heapBytes();
+        return replayBytes + (authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes()));
     }
 
     /**
@@ -304,6 +340,10 @@ public final class ClientConnection implements Caller, CommandClient {
         if (closed && memory.requestBytes() == 0) {
             authInfo = null;
             held = null;
+            if (relay != null && relay.replay != null) {
+                relay.replay = null;
+                abandon();
+            }
             account.chargeIdentities(memory, 0);
         }
     }
@@ -327,6 +367,7 @@ public final class ClientConnection implements Caller, CommandClient {
             held = null;
             replies.abortForHeldEvents(this);
         }
+        announceFlags();
     }
 
     /** Returns the queue of requests that are waiting for their response, in request order. */
@@ -423,5 +464,6 @@ public final class ClientConnection implements Caller, CommandClient {
     @Override
     public void useExtendedMultiRead() {
         input.extendedMultiRead = true;
+        announceFlags();
     }
 }

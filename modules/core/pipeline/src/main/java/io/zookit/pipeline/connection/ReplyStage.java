@@ -170,6 +170,12 @@ public final class ReplyStage {
         disconnect(connection);
     }
 
+    /** Counts and {@linkplain #refuse refuses} a relay's attempt to move its session here. */
+    public void refuseMove(ClientConnection connection, RelayNotice.Kind kind, String reason) {
+        statistics.countRefusedRelayMove();
+        refuse(connection, kind, reason);
+    }
+
     private void lastNotice(ClientConnection connection, RelayNotice.Kind kind, String reason) {
         if (connection.isRelayed()) {
             notice(connection, kind, reason.getBytes(StandardCharsets.UTF_8));

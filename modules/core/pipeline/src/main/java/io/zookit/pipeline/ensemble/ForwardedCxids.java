@@ -6,6 +6,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.pipeline.state.ServerRole;
 
 /**

@@ -8,6 +8,7 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.reply.ResponseSequencer;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
@@ -73,7 +74,7 @@ public final class RequestForwarder {
 
     /** Forwards a write to the leader. */
     public void forward(ClientConnection connection, Request request) {
-        InFlight write = InFlight.forwarded(connection, request, cxids.next(request.xid()));
+        InFlight write = InFlight.forwarded(connection, request, cxids.next(connection.cxid(request.xid())));
         connection.waiting().add(write);
         connection.forwardedWrites().add(write);
         proposals.addForwarded(1);
@@ -237,6 +238,16 @@ public final class RequestForwarder {
         statistics.countResumed();
         server.ensemble()
                 .forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body(timeoutMillis), null));
+    }
+
+    /** Requests a move on the condition that the session has no newer connection after a zxid. */
+    public void moveIfLatest(long sessionId, int timeoutMillis, int token, long cursor) {
+        statistics.countResumed();
+        byte[] body = ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                .putInt(timeoutMillis)
+                .putLong(cursor)
+                .array();
+        server.ensemble().forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body, null));
     }
 
     private static byte[] body(int timeoutMillis) {

@@ -8,11 +8,11 @@ import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
-import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.session.SessionOwners;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
@@ -114,6 +114,11 @@ public final class LeaderRequestHandler implements TimedTask {
         if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES) {
             owners.move(
                     learner, request.sessionId(), JuteReader.of(request.body()).readInt(), request.cxid());
+            return;
+        }
+        if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES + Long.BYTES) {
+            JuteReader body = JuteReader.of(request.body());
+            owners.moveIfLatest(learner, request.sessionId(), body.readInt(), request.cxid(), body.readLong());
             return;
         }
         TxnHeader header = propose.nextHeader(request.sessionId(), request.cxid());

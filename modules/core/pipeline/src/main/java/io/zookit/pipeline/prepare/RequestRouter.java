@@ -41,7 +41,7 @@ public final class RequestRouter {
         Request request = connection.ownsSession(role.term())
                 ? admission.admit(connection, received, responses.cycleNanos())
                 : null;
-        if (request == null) {
+        if (request == null || (connection.isReplaying() && responses.replay(connection, received))) {
             responses.done(connection, received);
             return;
         }

@@ -56,7 +56,8 @@ public final class WritePath {
     void write(ClientConnection connection, WriteRequest<?> request) {
         RequestBody body = request.body();
         if (!role.forwards()) {
-            TxnHeader header = propose.nextHeader(connection.sessionId(), request.xid());
+            int cxid = role.isStandalone() ? request.xid() : connection.cxid(request.xid());
+            TxnHeader header = propose.nextHeader(connection.sessionId(), cxid);
             Txn txn = txnFactory.prepare(connection.session(), request, header, connection.identities());
             propose.propose(header, txn, connection, request);
         } else if (body == null) {

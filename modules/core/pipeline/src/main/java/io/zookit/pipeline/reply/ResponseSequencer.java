@@ -25,6 +25,8 @@ import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.tree.Outcome;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayNotice.Kind;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -50,6 +52,7 @@ public final class ResponseSequencer {
     private final AuditedWrites audit;
     private final UsageSamples usage;
     private final RunQueue runQueue;
+    private final MoveReplay replay;
     private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
     private long nowNanos;
     /** The result of the current read. It is a field because the callback that writes the response sets it. */
@@ -73,6 +76,7 @@ public final class ResponseSequencer {
         this.limits = limits;
         this.audit = audit;
         this.usage = usage;
+        this.replay = new MoveReplay(server, replies, memory);
     }
 
     /** Replaces the limits for later requests. */
@@ -126,6 +130,11 @@ public final class ResponseSequencer {
             last.reservedBytes(bytes);
             replies.unread().reserve(connection, bytes);
         }
+    }
+
+    /** Passes a request of a replaying connection to {@link MoveReplay#handle}. */
+    public boolean replay(ClientConnection connection, Request request) {
+        return replay.handle(connection, request, context(connection));
     }
 
     private ReadContext context(ClientConnection connection) {
@@ -346,21 +355,29 @@ public final class ResponseSequencer {
         if (outcome.failedWith(ErrorCode.SESSION_MOVED)) {
             // As in ZooKeeper, close the connection without a response. The session may in fact belong to this server
             // while the leader's record of its owner is outdated. The client's reconnect corrects that record.
-            replies.disconnect(connection);
+            replies.refuse(connection, Kind.LEAVE, "the leader has another owner for the session");
             done(connection, request);
             return;
         }
-        Outcome reported = connection.isZookitClient() ? CapacityError.asRetried(outcome) : outcome;
-        replies.reply(connection, request.xid(), state.tree().lastZxid(), writer -> {
-            if (reported.error() == ErrorCode.OK) {
-                request.writeReply(txn, reported, writer);
-            }
-            return reported.error();
-        });
+        replies.reply(
+                connection,
+                request.xid(),
+                state.tree().lastZxid(),
+                writer -> writeResponse(connection, request, txn, outcome, writer));
         if (txn instanceof Txn.CloseSession) {
             replies.close(connection);
         }
         responded(connection, request, txn instanceof Txn.Rejected ? null : request.code(), true);
+    }
+
+    /** Writes the response body of an applied write, and returns its error code. */
+    static ErrorCode writeResponse(
+            ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome, JuteWriter writer) {
+        Outcome reported = connection.isZookitClient() ? CapacityError.asRetried(outcome) : outcome;
+        if (reported.error() == ErrorCode.OK) {
+            request.writeReply(txn, reported, writer);
+        }
+        return reported.error();
     }
 
     private void responded(ClientConnection connection, Request request, @Nullable OpCode operation, boolean update) {

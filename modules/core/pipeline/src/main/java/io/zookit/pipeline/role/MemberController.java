@@ -4,10 +4,10 @@ import io.zookit.model.ErrorCode;
 import io.zookit.operation.Caller;
 import io.zookit.operation.MemberControl;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.schedule.StateTaskQueue;
+import io.zookit.pipeline.session.RelayHeartbeats;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import java.util.Collection;
@@ -28,7 +28,7 @@ public final class MemberController implements MemberControl {
     private final ServerRole role;
     private final EnsembleConsensus consensus;
     private final Supplier<Collection<ClientConnection>> connections;
-    private final ReplyStage replies;
+    private final RelayHeartbeats relays;
     private final StateTaskQueue tasks;
     private final MemberAttributes attributes;
     private @Nullable String lastTransfer;
@@ -38,14 +38,14 @@ public final class MemberController implements MemberControl {
             ServerRole role,
             EnsembleConsensus consensus,
             Supplier<Collection<ClientConnection>> connections,
-            ReplyStage replies,
+            RelayHeartbeats relays,
             StateTaskQueue tasks,
             MemberAttributes attributes) {
         this.attributes = attributes;
         this.role = role;
         this.consensus = consensus;
         this.connections = connections;
-        this.replies = replies;
+        this.relays = relays;
         this.tasks = tasks;
     }
 
@@ -89,7 +89,7 @@ public final class MemberController implements MemberControl {
     private void closeClients() {
         for (ClientConnection connection : connections.get()) {
             if (role.isDraining() && connection.handshake() != null && !connection.isAdministrative()) {
-                replies.disconnect(connection);
+                relays.dismiss(connection);
             }
         }
     }

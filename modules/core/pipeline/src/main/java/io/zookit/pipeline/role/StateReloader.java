@@ -81,6 +81,7 @@ public final class StateReloader {
         state.replace(new DataTree(state.tree().options()), new SessionTable<>());
         Recovery.Recovered recovered = recovery.get();
         state.replace(recovered.tree(), recovered.sessions());
+        state.history(recovered.history());
         apply.digests().comparison().restart(recovered.inStep());
         configNode.stateReplaced();
         proposals.restart(recovered.lastZxid());

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.session;
 
+import io.zookit.model.Zxid;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
@@ -14,6 +15,7 @@ import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.Role;
+import io.zookit.wire.RelayNotice.Kind;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -125,6 +127,9 @@ public final class ConnectionRetention implements TimedTask {
         }
         lastEpoch = epoch;
         lastRoleFenced = role.fencesSessions();
+        if (!lastRoleFenced) {
+            server.state().history().moves().unknownUpTo(Zxid.of(epoch, Zxid.COUNTER_MAX));
+        }
     }
 
     private boolean hasLocalSessions() {
@@ -270,6 +275,6 @@ public final class ConnectionRetention implements TimedTask {
         if (session != null) {
             session.onDisconnected(connection);
         }
-        replies.close(connection);
+        replies.refuse(connection, Kind.LEAVE, "the member has lost its leader");
     }
 }

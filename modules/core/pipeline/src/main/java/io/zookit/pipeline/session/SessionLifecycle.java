@@ -6,14 +6,15 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.Refusal;
 import io.zookit.operation.Request;
+import io.zookit.operation.WatchReplay;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.session.PendingConnects.Awaited;
 import io.zookit.pipeline.session.PendingConnects.Connect;
 import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
@@ -22,6 +23,8 @@ import io.zookit.session.SessionEvent;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionState;
 import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -48,6 +51,7 @@ public final class SessionLifecycle {
     private final SessionOwners owners;
     private final RequestForwarder forwarder;
     private final ReplyStage replies;
+    private final RelayHeartbeats relays;
     private int moveCounter;
 
     public SessionLifecycle(
@@ -58,7 +62,8 @@ public final class SessionLifecycle {
             SessionTracker tracker,
             SessionOwners owners,
             RequestForwarder forwarder,
-            ReplyStage replies) {
+            ReplyStage replies,
+            RelayHeartbeats relays) {
         this.state = server.state();
         this.role = server.role();
         this.server = server;
@@ -69,6 +74,7 @@ public final class SessionLifecycle {
         this.owners = owners;
         this.forwarder = forwarder;
         this.replies = replies;
+        this.relays = relays;
         // Tokens must differ across restarts, because an earlier move can still be queued at the leader.
         this.moveCounter = (int) server.clock().wallMillis();
     }
@@ -106,6 +112,8 @@ public final class SessionLifecycle {
             replies.close(connection);
         } else if (!valid || known == SessionState.LOCAL_CLOSED) {
             connects.refuse(connection, sessionId);
+        } else if (connection.move() != null) {
+            requestConditionalMove(request, connect, connection.move());
         } else if (session != null && session.isLocal()) {
             attachWithoutMove(connection, session, timeoutMillis);
         } else if (role.fencesSessions() && (session != null || opening || !opensLocal())) {
@@ -133,17 +141,75 @@ public final class SessionLifecycle {
     }
 
     private void requestMove(long sessionId, Connect connect) {
+        int token = MoveRecords.token(ids.serverByte(), moveCounter++);
+        awaitMove(sessionId, connect, token);
+        if (role.leads()) {
+            owners.move(SessionOwners.HERE, sessionId, connect.timeoutMillis(), token);
+        } else {
+            forwarder.move(sessionId, connect.timeoutMillis(), token);
+        }
+    }
+
+    private void awaitMove(long sessionId, Connect connect, int token) {
         fence(sessionId, SessionEvent.MOVE_REQUESTED);
         Connect superseded = connects.poll(Awaited.MOVE, sessionId);
         if (superseded != null) {
             replies.close(superseded.connection());
         }
-        int token = MoveRecords.token(ids.serverByte(), moveCounter++);
         connects.add(Awaited.MOVE, sessionId, new Connect(connect.connection(), connect.timeoutMillis(), token));
-        if (role.leads()) {
-            owners.move(SessionOwners.HERE, sessionId, connect.timeoutMillis(), token);
+    }
+
+    /** Moves a relay's session here. A move that is refused disturbs no newer connection of the session. */
+    private void requestConditionalMove(ConnectRequest request, Connect connect, RelayConnect.Move move) {
+        long sessionId = request.sessionId();
+        ClientConnection connection = connect.connection();
+        int token = MoveRecords.conditionalToken(ids.serverByte(), move.attempt());
+        Txn refusal = state.history().refusal(sessionId, move.cursor(), token);
+        String obstacle = obstacle(request, connect, move, token);
+        if (refusal != null) {
+            refuseMove(connection, sessionId, refusal);
+        } else if (obstacle != null) {
+            replies.refuseMove(connection, Kind.LEAVE, obstacle);
         } else {
-            forwarder.move(sessionId, connect.timeoutMillis(), token);
+            connection.relay().replay =
+                    new WatchReplay(move.cursor(), state.tree().options().hashSalt());
+            awaitMove(sessionId, connect, token);
+            long checkedZxid = Math.max(move.cursor(), state.tree().lastZxid());
+            if (role.leads()) {
+                owners.moveIfLatest(SessionOwners.HERE, sessionId, connect.timeoutMillis(), token, checkedZxid);
+            } else {
+                forwarder.moveIfLatest(sessionId, connect.timeoutMillis(), token, checkedZxid);
+            }
+        }
+    }
+
+    /** Returns why this member cannot continue a relay's connection, or {@code null} if it can. */
+    private @Nullable String obstacle(ConnectRequest request, Connect connect, RelayConnect.Move move, int token) {
+        long sessionId = request.sessionId();
+        if (!role.fencesSessions() || state.localSessions().find(sessionId) != null) {
+            return "the reconnects of this session are not logged";
+        } else if (move.cursor() > Math.max(state.tree().lastZxid(), role.epochZxid())) {
+            return "the member is behind";
+        } else if (connect.timeoutMillis() != request.timeoutMillis()) {
+            return "the member does not allow the session's timeout";
+        } else if (move.hasWatches()
+                && move.cursor() < state.tree().recentChanges().knownAfter()) {
+            return "the member does not have the missed events";
+        } else if (move.hasWrites() && !state.history().writes().isCompleteAfter(sessionId, move.cursor())) {
+            return "the member does not have the outcomes of the writes";
+        }
+        boolean contested = connects.find(Awaited.MOVE, sessionId).stream()
+                .anyMatch(other -> MoveRecords.supersedes(other.token(), token));
+        return contested ? "another connection is resuming the session" : null;
+    }
+
+    private void refuseMove(ClientConnection connection, long sessionId, Txn refusal) {
+        if (refusal.equals(MoveRecords.SUPERSEDED)) {
+            replies.refuseMove(connection, Kind.CLOSE, "the session has a newer connection");
+        } else if (connection.move() != null && !refusal.equals(MoveRecords.EXPIRED)) {
+            replies.refuseMove(connection, Kind.LEAVE, "the member or its leader cannot rule out a newer connection");
+        } else {
+            connects.refuse(connection, sessionId);
         }
     }
 
@@ -202,6 +268,7 @@ public final class SessionLifecycle {
                 removeLocal(session);
             }
             forwarder.disconnected(connection);
+            relays.remove(connection);
         }
     }
 
@@ -214,7 +281,7 @@ public final class SessionLifecycle {
         } else if (txn instanceof Txn.CloseSession) {
             closed(header.sessionId(), requester);
         } else if (txn instanceof Txn.Rejected rejected && MoveRecords.hasToken(header)) {
-            moveDecided(header, MoveRecords.isMove(header, rejected));
+            moveDecided(header, rejected);
         }
     }
 
@@ -250,7 +317,8 @@ public final class SessionLifecycle {
         }
     }
 
-    private void moveDecided(TxnHeader header, boolean moved) {
+    private void moveDecided(TxnHeader header, Txn.Rejected decision) {
+        boolean moved = MoveRecords.isMove(header, decision);
         long sessionId = header.sessionId();
         if (moved) {
             fence(sessionId, SessionEvent.MOVE_APPLIED);
@@ -264,7 +332,7 @@ public final class SessionLifecycle {
         }
         Session<ClientConnection> session = state.sessions().find(sessionId);
         if (!moved || session == null) {
-            connects.refuse(connect.connection(), sessionId);
+            refuseMove(connect.connection(), sessionId, moved ? MoveRecords.EXPIRED : decision);
         } else if (role.leads() && !owners.ownsLocally(sessionId)) {
             // A later move to a learner has been proposed, and this connection's writes would follow it.
             replies.close(connect.connection());
@@ -334,6 +402,9 @@ public final class SessionLifecycle {
         owners.markOwnedLocally(session);
         tracker.touch(connection, server.clock().monotonicNanos());
         connects.accept(connection, session, role.readsOnly());
+        if (connection.isRelayed()) {
+            relays.add(connection);
+        }
     }
 
     private void fence(long sessionId, SessionEvent move) {

@@ -1,12 +1,13 @@
 package io.zookit.pipeline.session;
 
 import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.ensemble.MoveRecords;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
@@ -235,6 +236,26 @@ public final class SessionOwners {
             proposeMove(sessionId, timeoutMillis, token);
         } else {
             propose.propose(propose.nextHeader(sessionId, token), MoveRecords.EXPIRED);
+        }
+    }
+
+    /** Like {@link #move}, but refuses if a newer connection has resumed the session after a zxid. */
+    public void moveIfLatest(long link, long sessionId, int timeoutMillis, int token, long cursor) {
+        Txn refusal = state.history().refusal(sessionId, cursor, token);
+        for (InFlight proposed : proposals.queue()) {
+            TxnHeader header = proposed.header();
+            if (header.sessionId() == sessionId
+                    && header.zxid() > cursor
+                    && MoveRecords.hasToken(header)
+                    && proposed.txn().equals(MoveRecords.MOVED)
+                    && MoveRecords.supersedes(header.cxid(), token)) {
+                refusal = MoveRecords.SUPERSEDED;
+            }
+        }
+        if (refusal == null) {
+            move(link, sessionId, timeoutMillis, token);
+        } else {
+            propose.propose(propose.nextHeader(sessionId, token), refusal);
         }
     }
 

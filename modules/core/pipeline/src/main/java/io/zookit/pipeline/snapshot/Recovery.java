@@ -6,6 +6,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.log.LogGrowthCounter;
+import io.zookit.pipeline.state.MoveHistory;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -16,6 +17,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.LoadedZnode;
+import io.zookit.tree.Outcome;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
@@ -80,6 +82,7 @@ public final class Recovery {
     public record Recovered(
             DataTree tree,
             SessionTable<ClientConnection> sessions,
+            MoveHistory history,
             long lastZxid,
             long snapshotZxid,
             long replayed,
@@ -116,6 +119,7 @@ public final class Recovery {
         return new Recovered(
                 base.tree,
                 base.sessions,
+                base.history,
                 lastZxid,
                 base.zxid,
                 replayed.transactions(),
@@ -125,7 +129,11 @@ public final class Recovery {
                 digests.isInStep());
     }
 
-    private record Base(DataTree tree, SessionTable<ClientConnection> sessions, long zxid) {}
+    private record Base(DataTree tree, SessionTable<ClientConnection> sessions, long zxid, MoveHistory history) {
+        Base(DataTree tree, SessionTable<ClientConnection> sessions, long zxid) {
+            this(tree, sessions, zxid, new MoveHistory(tree));
+        }
+    }
 
     /**
      * A snapshot that was skipped in favor of an older one.
@@ -249,7 +257,8 @@ public final class Recovery {
 
     private void replay(Base base, long zxid, LoggedTxn logged) {
         long sessionId = logged.header().sessionId();
-        base.tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
+        Outcome outcome = base.tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
+        base.history.applied(logged.header(), logged.txn(), outcome);
         if (logged.txn() instanceof Txn.CreateSession open) {
             base.sessions.add(sessionId, open.timeoutMillis());
         } else if (logged.txn() instanceof Txn.CloseSession) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaState {
     private DataTree tree;
     private PendingTree pending;
+    private MoveHistory history;
     private SessionTable<ClientConnection> sessions;
     private final SessionTable<ClientConnection> localSessions = new SessionTable<>();
     private final WatchTable<Caller> watches;
@@ -33,6 +34,7 @@ public final class ReplicaState {
         this.tree = tree;
         this.pending = new PendingTree(tree);
         this.sessions = sessions;
+        this.history = new MoveHistory(tree);
         this.watches = new WatchTable<>(hashSalt);
     }
 
@@ -41,6 +43,7 @@ public final class ReplicaState {
         tree = otherTree;
         pending = new PendingTree(otherTree);
         sessions = otherSessions;
+        history = new MoveHistory(otherTree);
         childLists.clear();
     }
 
@@ -79,5 +82,15 @@ public final class ReplicaState {
     /** Returns the watches that clients have registered. */
     public WatchTable<Caller> watches() {
         return watches;
+    }
+
+    /** Returns the recent moves and write outcomes. */
+    public MoveHistory history() {
+        return history;
+    }
+
+    /** Continues the history that the recovery of the current tree has built. */
+    public void history(MoveHistory recovered) {
+        history = recovered;
     }
 }

@@ -13,7 +13,7 @@ import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.ensemble.MoveRecords;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;

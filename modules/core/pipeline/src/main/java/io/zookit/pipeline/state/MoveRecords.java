@@ -1,4 +1,4 @@
-package io.zookit.pipeline.ensemble;
+package io.zookit.pipeline.state;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
@@ -12,10 +12,11 @@ import io.zookit.model.TxnHeader;
  *
  * <pre>
  *   token:  1 | server byte (8 bits) | 0 | counter (22 bits)
+ *           1 | server byte (8 bits) | 1 | attempt (22 bits)     for the conditional move of a relay
  * </pre>
  */
 public final class MoveRecords {
-    /** The operation code with which a learner forwards a move. The body is the negotiated timeout. No client can send it. */
+    /** The operation code with which a learner forwards a move. The body is the negotiated timeout, and the cursor of a conditional move. No client can send it. */
     public static final int OP_CODE = 1001;
 
     private static final int COUNTER_BITS = 22;
@@ -28,6 +29,12 @@ public final class MoveRecords {
 
     public static final Txn MOVED = new Txn.Rejected(ErrorCode.SESSION_MOVED.code());
     public static final Txn EXPIRED = new Txn.Rejected(ErrorCode.SESSION_EXPIRED.code());
+
+    /** Refuses a conditional move, because the session has a newer connection. */
+    public static final Txn SUPERSEDED = new Txn.Rejected(ErrorCode.BAD_VERSION.code());
+
+    /** Refuses a conditional move that cannot be checked. Leaders without conditional moves log the same error. */
+    public static final Txn UNVERIFIED = new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code());
 
     private MoveRecords() {}
 
@@ -44,5 +51,22 @@ public final class MoveRecords {
     /** Returns whether a transaction records a move. */
     public static boolean isMove(TxnHeader header, Txn.Rejected txn) {
         return hasToken(header) && txn.code() == ErrorCode.SESSION_MOVED.code();
+    }
+
+    /** Returns the token of a conditional move. */
+    public static int conditionalToken(int serverByte, int attempt) {
+        return token(serverByte, attempt) | NO_TOKEN;
+    }
+
+    /**
+     * Returns whether a move after a relay's cursor rules out the relay's conditional move. Its own earlier attempts do
+     * not. Those of another relay need not be told apart, because that relay must have started with an ordinary move.
+     */
+    public static boolean supersedes(int otherToken, int conditionalToken) {
+        return attempt(otherToken) == 0 || attempt(otherToken) >= attempt(conditionalToken);
+    }
+
+    private static int attempt(int token) {
+        return (token & NO_TOKEN) == NO_TOKEN ? token & ((1 << COUNTER_BITS) - 1) : 0;
     }
 }

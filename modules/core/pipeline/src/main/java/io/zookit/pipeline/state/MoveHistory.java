@@ -1,0 +1,83 @@
+package io.zookit.pipeline.state;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.Outcome;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.TxnCodec;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a member retains so that a relay can move to it: recent moves, and the outcomes of relays' writes. Not thread-safe. */
+public final class MoveHistory {
+    private static final int MOVE_BYTES = 256;
+    private static final int OUTCOME_BYTES = 256;
+
+    /** The memory for outcomes, as a multiple of that for the tree's recent changes. */
+    private static final int WRITES_FACTOR = 3;
+
+    /** Replaces a transaction whose response depends only on the outcome, so that its data is not retained. */
+    private static final Txn OMITTED = new Txn.Multi(List.of());
+
+    /** An executed write, with everything that its response needs except the request. */
+    public record Write(long zxid, int cxid, Txn txn, Outcome outcome) {}
+
+    private final SessionTxnWindow<Integer> moves;
+    private final SessionTxnWindow<Write> writes;
+
+    /** Creates a history that starts at the current state of a tree. */
+    public MoveHistory(DataTree tree) {
+        long knownAfter = Math.max(tree.lastZxid(), tree.recentChanges().knownAfter());
+        moves = new SessionTxnWindow<>(tree.options().changesBytesMax(), knownAfter);
+        writes = new SessionTxnWindow<>(WRITES_FACTOR * tree.options().changesBytesMax(), knownAfter);
+    }
+
+    /** Returns the tokens of the moves. */
+    public SessionTxnWindow<Integer> moves() {
+        return moves;
+    }
+
+    public SessionTxnWindow<Write> writes() {
+        return writes;
+    }
+
+    /** Records an applied transaction. */
+    public void applied(TxnHeader header, Txn txn, Outcome outcome) {
+        long sessionId = header.sessionId();
+        int cxid = header.cxid();
+        if (txn instanceof Txn.CloseSession) {
+            moves.remove(sessionId);
+            writes.remove(sessionId);
+        } else if (txn instanceof Txn.Rejected rejected && MoveRecords.isMove(header, rejected)) {
+            moves.add(sessionId, header.zxid(), cxid, MOVE_BYTES);
+        } else if (cxid == RelayConnect.cxid(cxid) && !outcome.failedWith(ErrorCode.SESSION_MOVED)) {
+            boolean needsTxn = txn instanceof Txn.Multi || txn.type() == OpCode.RECONFIG;
+            long bytes = needsTxn ? heapBytes(header, txn) : heapBytes(outcome);
+            writes.add(
+                    sessionId, header.zxid(), new Write(header.zxid(), cxid, needsTxn ? txn : OMITTED, outcome), bytes);
+        }
+    }
+
+    private static long heapBytes(Outcome outcome) {
+        String path = outcome.path();
+        return OUTCOME_BYTES + (path == null ? 0 : 2L * path.length());
+    }
+
+    private static long heapBytes(TxnHeader header, Txn txn) {
+        JuteWriter record = new JuteWriter(OUTCOME_BYTES);
+        TxnCodec.write(record, header, txn, null);
+        return TxnBytes.of(txn, record.size(), 0);
+    }
+
+    /** Checks the condition of a move against the applied transactions. Returns its refusal, or {@code null}. */
+    public @Nullable Txn refusal(long sessionId, long cursor, int token) {
+        if (moves.after(sessionId, cursor).stream().anyMatch(other -> MoveRecords.supersedes(other, token))) {
+            return MoveRecords.SUPERSEDED;
+        }
+        return moves.isCompleteAfter(sessionId, cursor) ? null : MoveRecords.UNVERIFIED;
+    }
+}

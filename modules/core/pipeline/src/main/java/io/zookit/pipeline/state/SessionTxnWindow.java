@@ -1,0 +1,109 @@
+package io.zookit.pipeline.state;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Recent transactions by session, in bounded memory. Two thirds of the memory hold the newest transactions. The rest
+ * is divided equally among the sessions, so that busy sessions do not evict the last writes of one that is stalled.
+ *
+ * <p>Not thread-safe.
+ *
+ * @param <T> what is retained of a transaction
+ */
+public final class SessionTxnWindow<T> {
+    private record Entry<T>(long zxid, T value, long bytes) {}
+
+    private static final class Entries<T> {
+        final ArrayDeque<Entry<T>> queue = new ArrayDeque<>(1);
+        long knownAfter;
+        long bytes;
+
+        Entries(long knownAfter) {
+            this.knownAfter = knownAfter;
+        }
+    }
+
+    private final Map<Long, Entries<T>> sessions = new HashMap<>();
+    private final long thirdBytes;
+    private long bytes;
+    private long bytesSinceEviction;
+    private long lastEvictionZxid;
+
+    /** The sessions without entries have had no transaction after this zxid. */
+    private long knownAfter;
+
+    SessionTxnWindow(long bytesMax, long knownAfter) {
+        this.thirdBytes = bytesMax / 3;
+        this.knownAfter = knownAfter;
+    }
+
+    void add(long sessionId, long zxid, T value, long valueBytes) {
+        Entries<T> entries = sessions.computeIfAbsent(sessionId, unused -> new Entries<>(knownAfter));
+        entries.queue.add(new Entry<>(zxid, value, valueBytes));
+        entries.bytes += valueBytes;
+        bytes += valueBytes;
+        bytesSinceEviction += valueBytes;
+        if (bytesSinceEviction > thirdBytes) {
+            evictUpTo(lastEvictionZxid);
+            lastEvictionZxid = zxid;
+            bytesSinceEviction = 0;
+        }
+    }
+
+    private void evictUpTo(long zxid) {
+        long shareBytes = thirdBytes / sessions.size();
+        for (Iterator<Entries<T>> all = sessions.values().iterator(); all.hasNext(); ) {
+            Entries<T> entries = all.next();
+            while (entries.bytes > shareBytes && entries.queue.element().zxid() <= zxid) {
+                Entry<T> oldest = entries.queue.remove();
+                entries.knownAfter = Math.max(entries.knownAfter, oldest.zxid());
+                entries.bytes -= oldest.bytes();
+                bytes -= oldest.bytes();
+            }
+            if (entries.queue.isEmpty()) {
+                knownAfter = Math.max(knownAfter, entries.knownAfter);
+                all.remove();
+            }
+        }
+    }
+
+    void remove(long sessionId) {
+        Entries<T> entries = sessions.remove(sessionId);
+        bytes -= entries == null ? 0 : entries.bytes;
+    }
+
+    /** Marks the transactions of all sessions up to and including a zxid as unknown. */
+    public void unknownUpTo(long zxid) {
+        knownAfter = Math.max(knownAfter, zxid);
+        sessions.values().forEach(entries -> entries.knownAfter = Math.max(entries.knownAfter, zxid));
+    }
+
+    /** Returns whether all transactions of a session after a zxid are retained. */
+    public boolean isCompleteAfter(long sessionId, long zxid) {
+        Entries<T> entries = sessions.get(sessionId);
+        return zxid >= (entries == null ? knownAfter : entries.knownAfter);
+    }
+
+    /** Returns the retained transactions of a session after a zxid, oldest first. */
+    public List<T> after(long sessionId, long zxid) {
+        ArrayDeque<T> found = new ArrayDeque<>();
+        Entries<T> entries = sessions.get(sessionId);
+        if (entries != null) {
+            Iterator<Entry<T>> newestFirst = entries.queue.descendingIterator();
+            Entry<T> next;
+            while (newestFirst.hasNext() && (next = newestFirst.next()).zxid() > zxid) {
+                found.addFirst(next.value());
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** Returns the estimated heap in use. */
+    public long bytes() {
+        return bytes;
+    }
+}

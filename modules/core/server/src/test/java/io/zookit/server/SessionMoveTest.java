@@ -1,0 +1,301 @@
+package io.zookit.server;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.Acl;
+import io.zookit.model.OpCode;
+import io.zookit.model.Permissions;
+import io.zookit.server.RawClient.Frame;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.ConnectResponse;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
+import io.zookit.wire.RelayNotice.Kind;
+import io.zookit.wire.Xid;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The member's side of a move. The test acts as a relay that has lost everything after its first heartbeat. */
+class SessionMoveTest {
+    private static final int TIMEOUT_MILLIS = 20_000;
+    private static TestEnsemble ensemble;
+
+    private final List<RawClient> clients = new ArrayList<>();
+    private RawClient relay;
+    private ConnectResponse session;
+    private long cursor;
+    private int firstPlace;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        ensemble = TestEnsemble.start(directory, 3, "tickTime", "1000");
+    }
+
+    @AfterAll
+    static void stop() {
+        ensemble.close();
+    }
+
+    @BeforeEach
+    void open() {
+        firstPlace = ensemble.follower();
+        relay = connect(firstPlace);
+        session = relay.handshake(RelayConnect.ABILITY, 0, TIMEOUT_MILLIS, 0, new byte[16]);
+        RelayNotice first = notice(relay);
+        assertEquals(RelayNotice.MOVABLE, first.flags());
+        cursor = first.zxid();
+    }
+
+    @AfterEach
+    void closeClients() {
+        clients.forEach(RawClient::close);
+    }
+
+    @Test
+    void eachMemberRepeatsTheStreamOfTheOldConnection() {
+        List<List<String>> watches = List.of(List.of(), List.of("/a/x"), List.of(), List.of("/a"), List.of("/a/y"));
+        Runnable writes = () -> {
+            create(1, OpCode.CREATE, "/a");
+            create(2, OpCode.CREATE2, "/a/x");
+            create(3, OpCode.CREATE, "/a/x");
+            send(4, OpCode.MULTI, body -> {
+                multiHeader(body, OpCode.DELETE);
+                body.writeString("/a/x");
+                body.writeInt(-1);
+                multiHeader(body, OpCode.CREATE2);
+                writeCreate(body, "/a/y");
+                multiHeader(body, OpCode.ERROR);
+            });
+        };
+        setWatches(Xid.SET_WATCHES, watches);
+        writes.run();
+        List<String> original = framesThrough(4);
+        assertEquals(10, original.size(), original::toString);
+
+        for (int place = 0; place < 3; place++) {
+            move(place, place + 1);
+            setWatches(Xid.RELAY_WATCHES, watches);
+            writes.run();
+            assertEquals(original, framesThrough(4));
+        }
+        create(5, OpCode.CREATE, "/a/y/new");
+        assertEquals("/a/y/new", eventPath(next()));
+        assertEquals(0, next().error());
+        create(6, OpCode.CREATE, "/a/x");
+        assertEquals("/a", eventPath(next()), "the one-time watch has fired");
+    }
+
+    @Test
+    void missedEventsAreCheckedAgainstTheAclOfTheirTime() {
+        RawClient other = plain(ensemble.leader());
+        other.create("/b", "", 0);
+        setPermissions(other, Permissions.ALL & ~Permissions.READ);
+        other.setData("/b", "hidden", -1);
+        other.create("/b/hidden", "", 0);
+        setPermissions(other, Permissions.ALL);
+        long visible = other.create("/b/visible", "", 0).zxid();
+
+        move(ensemble.otherFollower(), 1);
+        setWatches(Xid.RELAY_WATCHES, List.of(List.of(), List.of(), List.of(), List.of("/b"), List.of()));
+        relay.request(OpCode.PING, body -> {});
+        assertEquals(cursor, next().zxid(), "a ping must not skip the missed events");
+        create(1, OpCode.CREATE, "/b2");
+        assertEquals("/b", eventPath(next()));
+        assertEquals(visible, next().zxid());
+        assertEquals(1, next().xid());
+    }
+
+    @Test
+    void aMoveNeverTakesTheSessionFromANewerConnection() {
+        RawClient newer = connect(ensemble.otherFollower());
+        newer.handshake(0, TIMEOUT_MILLIS, session.sessionId(), session.password());
+        assertEquals(Kind.CLOSE, lastNotice(relay));
+        for (int place = 0; place < 3; place++) {
+            assertEquals(Kind.CLOSE, lastNotice(attempt(place, place + 1)));
+        }
+        assertEquals(0, newer.create("/c", "", 0).error());
+    }
+
+    @Test
+    void aDelayedAttemptDoesNotUndoALaterOne() {
+        move(ensemble.leader(), 2);
+        assertEquals(Kind.CLOSE, lastNotice(attempt(firstPlace, 1)));
+        create(1, OpCode.CREATE, "/d");
+        assertEquals(0, next().error());
+    }
+
+    @Test
+    void aWriteIsNotExecutedAfterALaterOne() {
+        create(2, OpCode.CREATE, "/e");
+        next();
+        move(ensemble.leader(), 1);
+        create(1, OpCode.CREATE, "/e/late");
+        assertEquals(Kind.CLOSE, lastNotice(relay));
+        assertEquals(-101, plain(firstPlace).exists("/e/late", false).error());
+    }
+
+    @Test
+    void aDifferentRequestUnderTheSameXidOnlyClosesItsConnection() {
+        create(1, OpCode.CREATE, "/f");
+        next();
+        move(firstPlace, 1);
+        send(1, OpCode.RECONFIG, body -> body.writeRaw(new byte[20], 0, 20));
+        assertEquals(Kind.CLOSE, lastNotice(relay));
+        assertEquals(0, plain(firstPlace).exists("/f", false).error());
+    }
+
+    @Test
+    void aStoppingMemberAsksToLeaveAndRecoversTheOutcomes() {
+        create(1, OpCode.CREATE2, "/g");
+        Frame original = next();
+        ensemble.stop(firstPlace);
+        ensemble.start(firstPlace);
+        ensemble.awaitServing();
+        assertEquals(Kind.LEAVE, lastNotice(relay));
+        move(firstPlace, 1);
+        create(1, OpCode.CREATE2, "/g");
+        assertArrayEquals(original.body(), next().body());
+    }
+
+    @Test
+    void heartbeatsAdvanceTheCursorOfAnIdleSession() {
+        long zxid = plain(firstPlace).create("/h", "", 0).zxid();
+        for (int i = 0; notice(relay).zxid() < zxid; i++) {
+            assertTrue(i < 10);
+        }
+    }
+
+    @Test
+    void aMemberThatIsBehindRefusesWithoutEndingTheSession() {
+        cursor += 1_000;
+        assertEquals(Kind.LEAVE, lastNotice(attempt(firstPlace, 1)));
+        create(1, OpCode.CREATE, "/i");
+        assertEquals(0, next().error());
+    }
+
+    @Test
+    void anOversizedFrameIsADeliberateClose() {
+        relay.sendBytes(new byte[] {0x7F, 0, 0, 0});
+        assertEquals(Kind.CLOSE, lastNotice(relay));
+    }
+
+    private RawClient connect(int place) {
+        RawClient client = RawClient.connect(ensemble.address(place));
+        clients.add(client);
+        return client;
+    }
+
+    private RawClient plain(int place) {
+        RawClient client = connect(place);
+        client.handshake(0, TIMEOUT_MILLIS, 0, new byte[16]);
+        return client;
+    }
+
+    private RawClient attempt(int place, int number) {
+        // Opening a session brings the member up to date.
+        plain(place);
+        RawClient client = connect(place);
+        ConnectRequest request =
+                new ConnectRequest(0, 0, TIMEOUT_MILLIS, session.sessionId(), session.password(), false, true);
+        JuteWriter frame = new JuteWriter(256);
+        new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(cursor, number, 0, true, true))
+                .write(frame);
+        client.sendBytes(frame.toByteArray());
+        return client;
+    }
+
+    private void move(int place, int number) {
+        relay = attempt(place, number);
+        JuteReader response = JuteReader.of(relay.readFrame());
+        assertEquals(0, response.readInt());
+        assertEquals(TIMEOUT_MILLIS, response.readInt());
+        assertEquals(cursor, notice(relay).zxid());
+    }
+
+    private static RelayNotice notice(RawClient client) {
+        byte[] frame = client.readFrame();
+        assertEquals(Xid.RELAY_NOTICE, JuteReader.of(frame).readInt());
+        return RelayNotice.read(JuteReader.of(frame));
+    }
+
+    private static Kind lastNotice(RawClient client) {
+        Kind kind = notice(client).kind();
+        return kind == Kind.HEARTBEAT ? lastNotice(client) : kind;
+    }
+
+    private Frame next() {
+        Frame frame = relay.read();
+        return frame.xid() == Xid.RELAY_NOTICE ? next() : frame;
+    }
+
+    private List<String> framesThrough(int xid) {
+        List<String> frames = new ArrayList<>();
+        Frame frame;
+        do {
+            frame = next();
+            frames.add(frame.xid() + " " + frame.zxid() + " " + frame.error() + " " + Arrays.toString(frame.body()));
+        } while (frame.xid() != xid);
+        return frames;
+    }
+
+    private static String eventPath(Frame event) {
+        assertEquals(Xid.NOTIFICATION, event.xid());
+        JuteReader body = event.reader();
+        body.readLong();
+        return body.readRequiredString();
+    }
+
+    private void send(int xid, OpCode code, Consumer<JuteWriter> body) {
+        relay.send(writer -> {
+            writer.writeInt(xid);
+            writer.writeInt(code.code());
+            body.accept(writer);
+        });
+    }
+
+    private void setWatches(int xid, List<List<String>> watches) {
+        send(xid, OpCode.SET_WATCHES2, body -> {
+            body.writeLong(cursor);
+            watches.forEach(body::writeStrings);
+        });
+        assertEquals(xid, next().xid());
+    }
+
+    private void create(int xid, OpCode code, String path) {
+        send(xid, code, body -> writeCreate(body, path));
+    }
+
+    private static void writeCreate(JuteWriter body, String path) {
+        body.writeString(path);
+        body.writeBuffer(new byte[1]);
+        body.writeAcls(Acl.OPEN_UNSAFE);
+        body.writeInt(0);
+    }
+
+    private static void multiHeader(JuteWriter body, OpCode code) {
+        body.writeInt(code.code());
+        body.writeBoolean(code == OpCode.ERROR);
+        body.writeInt(-1);
+    }
+
+    private static void setPermissions(RawClient client, int permissions) {
+        client.call(OpCode.SET_ACL, body -> {
+            body.writeString("/b");
+            body.writeAcls(List.of(new Acl(permissions, Acl.OPEN_UNSAFE.get(0).id())));
+            body.writeInt(-1);
+        });
+    }
+}
