@@ -124,6 +124,12 @@ final class EnsembleKeys {
             file("quorum.cnxn.threads.size", COUNT, 20, "The number of threads that open connections to other members.")
                     .without(MEMBERS_DO_WITHOUT),
             prefixed("leaderServes", words(SwitchWords.OFF_BY_NO), "yes", "Lets the leader accept client sessions."),
+            file(
+                    "session.electionHoldMillis",
+                    MILLIS,
+                    -1,
+                    "How long a member without a leader keeps its clients connected and queues their requests; -1"
+                            + " means half a tick. Local sessions are held four times as long."),
             prefixed("cnxTimeout", ValueForm.DURATION, 5000, "The timeout for connecting to another member.")
                     .ofPlugin(),
             prefixed("quorumCnxnTimeoutMs", MILLIS, -1, "The read timeout of election connections.")

@@ -24,8 +24,15 @@ public record Key(
         String reason) {
 
     /** The prefixes of keys that Apache ZooKeeper does not have. */
-    private static final List<String> OURS =
-            List.of("plugin.", "config.", "limits.", "session.", "history.", "admin.hostNames", "auth.timeoutMillis");
+    private static final List<String> OURS = List.of(
+            "plugin.",
+            "config.",
+            "limits.",
+            "session.",
+            "history.",
+            "gateway.",
+            "admin.hostNames",
+            "auth.timeoutMillis");
 
     /**
      * Defines a key that is valid only in the file. Apache ZooKeeper's parser handles such keys itself, and rejects a

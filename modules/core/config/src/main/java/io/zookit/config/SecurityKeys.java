@@ -112,7 +112,7 @@ final class SecurityKeys {
                     "session.secretFile",
                     PATH,
                     "",
-                    "The file with the secret for session passwords: at least 16 bytes, identical on all"
+                    "The file with the secret for session passwords and identity tickets: at least 16 bytes, identical on all"
                             + " members. Without it, an ensemble uses ZooKeeper's passwords, which can be computed"
                             + " from session ids."),
             file(
@@ -121,6 +121,12 @@ final class SecurityKeys {
                     "require",
                     "The stage of a rolling migration to session.secretFile. take issues old passwords and"
                             + " accepts both kinds, make issues new ones and accepts both, and require accepts only new ones."),
+            file(
+                    "gateway.trusted.N",
+                    text("ip:ADDRESS, ip:ADDRESS/BITS or x509:IDENTITY"),
+                    "",
+                    "A session gateway that may forward the addresses and certificates of its clients. It can"
+                            + " claim any ip or x509 identity."),
             prefixed("sasl.serverconfig", TEXT, "Server", "The JAAS section for client logins.")
                     .ofPlugin(),
             bare(

@@ -36,7 +36,8 @@ final class ConfigChanges {
             "limits.ephemeralsPerSession",
             "limits.enforceRates");
 
-    private static final List<String> LIMIT_PREFIXES = List.of("connection_throttle_", RateLine.PATHS, RateLine.USERS);
+    private static final List<String> LIMIT_PREFIXES =
+            List.of("connection_throttle_", RateLine.PATHS, RateLine.USERS, TrustedGateways.PREFIX);
 
     /** The keys that the server rewrites when the membership changes. They are in effect without a restart. */
     private static final Pattern MEMBERSHIP =

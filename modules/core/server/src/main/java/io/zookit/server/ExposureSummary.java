@@ -47,7 +47,7 @@ final class ExposureSummary {
         return open.isEmpty() ? CLOSED : OPEN + String.join(", ", open) + PAGE;
     }
 
-    private static boolean showsCertificates(Config config, String key) {
+    static boolean showsCertificates(Config config, String key) {
         return config.text(key).map("need"::equalsIgnoreCase).orElse(true);
     }
 

@@ -144,9 +144,10 @@ final class PipelineSettings {
 
     private static EnsembleOptions ensemble(Config config) {
         int readOnlyAfterMillis = Math.max(READ_ONLY_AFTER_MILLIS_MIN, config.tickTimeMillis());
+        int holdMillis = whole(config, "session.electionHoldMillis");
         return new EnsembleOptions(
                 config.flag("leaderServes"),
-                config.tickTimeMillis() / 2,
+                holdMillis < 0 ? config.tickTimeMillis() / 2 : holdMillis,
                 readsOnly(config) ? readOnlyAfterMillis : EnsembleOptions.NEVER,
                 newSessions(config),
                 config.entries().stream().anyMatch(entry -> entry.key().endsWith("observerMasterPort")));
@@ -180,7 +181,8 @@ final class PipelineSettings {
                         rates(config, RateLine.USERS),
                         config.flag("limits.enforceRates")),
                 sizes(config),
-                config.flag("limits.refuseWithOperationTimeout") ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.API_ERROR);
+                config.flag("limits.refuseWithOperationTimeout") ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.API_ERROR,
+                TrustedGateways.of(config));
     }
 
     /** Returns the size limits. By default, one connection may use half of the memory for watches. */

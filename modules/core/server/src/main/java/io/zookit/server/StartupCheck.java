@@ -43,6 +43,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
             List<Problem> errors = new ArrayList<>();
             joinProblems.addAll(plugins.consensus().joinProblems());
             attempt(errors, () -> RequiredSchemes.check(config, plugins.authSchemes()));
+            attempt(errors, () -> TrustedGateways.check(config, plugins.authSchemes()));
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
                 attempt(errors, () -> validateData(config, plugins));

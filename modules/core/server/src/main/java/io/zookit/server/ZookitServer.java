@@ -137,6 +137,7 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     private void run(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
+        TrustedGateways.check(config, plugins.authSchemes());
         RequiredSchemes.check(config, plugins.authSchemes());
         if (config.secureClientPort().isPresent()) {
             plugins.transport().prepareSecure();

@@ -3,6 +3,7 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.config.Config;
+import io.zookit.monitoring.Machine;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.Staleness;
@@ -25,6 +26,20 @@ class PipelineSettingsTest {
 
     private static Staleness staleness(Object... settings) {
         return PipelineSettings.limits(config(settings)).staleness();
+    }
+
+    @Test
+    void clientsAreHeldForHalfATickUnlessConfigured() {
+        assertEquals(
+                1_500,
+                PipelineSettings.of(config("tickTime", 3_000), Machine.UNKNOWN)
+                        .ensemble()
+                        .leaderWaitMillis());
+        assertEquals(
+                5_000,
+                PipelineSettings.of(config("session.electionHoldMillis", 5_000), Machine.UNKNOWN)
+                        .ensemble()
+                        .leaderWaitMillis());
     }
 
     @Test

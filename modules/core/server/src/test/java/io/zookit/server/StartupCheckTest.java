@@ -46,6 +46,9 @@ class StartupCheckTest {
         "dataDir=HERE/file/data, cannot be created",
         "dataDir=HERE/file, cannot be created",
         "datadir.autocreate=false, does not exist",
+        "gateway.trusted.1=10.0.0.5, expected one gateway",
+        "gateway.trusted.1=ip:gateway.example, expected one gateway",
+        "gateway.trusted.1=world:anyone, expected one gateway",
         "session.secretFile=HERE/file, a secret needs at least",
         "session.secretFile=HERE/missing, cannot be read",
         "enforce.auth.enabled=true enforce.auth.schemes=token, no selected plugin provides it"

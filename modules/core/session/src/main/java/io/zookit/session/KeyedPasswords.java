@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Session passwords derived from a secret with HMAC-SHA-256 (RFC 2104).
@@ -44,9 +45,18 @@ final class KeyedPasswords implements SessionPasswords {
 
     @Override
     public byte[] password(long sessionId) {
-        byte[] innerCode = copy(inner)
-                .digest(ByteBuffer.allocate(Long.BYTES).putLong(sessionId).array());
-        return Arrays.copyOf(copy(outer).digest(innerCode), LENGTH);
+        return Arrays.copyOf(
+                hmac(ByteBuffer.allocate(Long.BYTES).putLong(sessionId).array()), LENGTH);
+    }
+
+    @Override
+    public Optional<byte[]> sign(byte[] message) {
+        Check.state(message.length > Long.BYTES, "a signed message must be longer than a session id");
+        return Optional.of(hmac(message));
+    }
+
+    private byte[] hmac(byte[] message) {
+        return copy(outer).digest(copy(inner).digest(message));
     }
 
     private static MessageDigest copy(MessageDigest digest) {

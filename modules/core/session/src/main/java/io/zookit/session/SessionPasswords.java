@@ -1,5 +1,7 @@
 package io.zookit.session;
 
+import java.util.Optional;
+
 /**
  * Generates and verifies session passwords. A client receives the password with its session and presents the password
  * to resume the session on another connection. A password is 16 bytes derived from the session id, so every server of
@@ -21,6 +23,15 @@ public sealed interface SessionPasswords permits CompatiblePasswords, KeyedPassw
      * @param password the password that the client sent, of any length
      */
     boolean matches(long sessionId, byte[] password);
+
+    /**
+     * Returns the HMAC-SHA-256 of a message under the secret, or empty if this scheme has no secret.
+     *
+     * @param message longer than a session id, so that no signature reveals a password
+     */
+    default Optional<byte[]> sign(byte[] message) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the scheme that Apache ZooKeeper 3.x uses, so that sessions can move between ZooKeeper and Zookit

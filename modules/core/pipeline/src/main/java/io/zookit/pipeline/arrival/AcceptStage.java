@@ -3,8 +3,10 @@ package io.zookit.pipeline.arrival;
 import io.zookit.model.Id;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.GatewayTrust;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.PerAddressConnectionLimiter;
 import io.zookit.pipeline.schedule.ConcurrentTaskTracker;
@@ -22,6 +24,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +52,11 @@ public final class AcceptStage implements ConnectionHandler {
 
     private final ConcurrentTaskTracker pluginCalls = new ConcurrentTaskTracker("new connections");
     private final PerAddressConnectionLimiter perAddress;
+    private volatile GatewayTrust gateways;
+
+    /** The number of open connections with a forwarded client, by the address of their gateway. */
+    private final Map<InetAddress, Integer> forwardedCounts = new ConcurrentHashMap<>();
+
     private final AtomicInteger total = new AtomicInteger();
     private final AtomicInteger accepts = new AtomicInteger();
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
@@ -79,14 +87,21 @@ public final class AcceptStage implements ConnectionHandler {
         this.connectionsMax = options.connectionsMax();
         this.perAddress = new PerAddressConnectionLimiter(options.connectionsPerAddressMax());
         this.descriptorsMax = options.description().machine().clientDescriptorsMax();
+        this.gateways = options.limits().gateways();
         this.memory = memory;
         this.limits = limits;
     }
 
-    /** Replaces the limits on the number of connections. Open connections remain open. */
+    /** Replaces the connection limits and the trusted gateways. Closes only the connections of gateways that lose their trust. */
     public void reload(PipelineOptions options) {
         connectionsMax = options.connectionsMax();
         perAddress.max(options.connectionsPerAddressMax());
+        gateways = options.limits().gateways();
+        for (ClientConnection client : connections) {
+            if (client.input().admission() instanceof Receiver receiver && receiver.trustRefusal() != null) {
+                replies.disconnect(client);
+            }
+        }
     }
 
     /** Returns the queue of accepted connections that the state thread has not yet processed. */
@@ -117,8 +132,13 @@ public final class AcceptStage implements ConnectionHandler {
     @Override
     public ByteReceiver opened(Connection connection) {
         InetAddress address = connection.peer().remoteAddress().getAddress();
-        Limit excess = admit(address);
+        boolean counted = perAddress.tryAcquire(address);
+        // A gateway moves many sessions at once. Its connections are counted when they have named their clients.
+        Limit excess = counted || mayBeGateway(connection.peer()) ? admit() : Limit.CONNECTIONS_PER_ADDRESS;
         if (excess != null) {
+            if (counted) {
+                perAddress.gone(address, false);
+            }
             limits.exceeded(
                     excess,
                     () -> connection.peer().remoteAddress() + " refused: the number of connections "
@@ -129,22 +149,21 @@ public final class AcceptStage implements ConnectionHandler {
             connection.close();
             return Refused.INSTANCE;
         }
-        CountedConnection placed = new CountedConnection(connection, () -> {
-            perAddress.ended(address);
-            total.decrementAndGet();
-        });
+        CountedConnection placed = new CountedConnection(connection, perAddress, counted ? address : null, total);
         ClientConnection client = new ClientConnection(
                 accepts.incrementAndGet(),
                 placed,
                 replies,
                 pluginCalls.during(() -> initialIdentities(connection.peer())),
                 clock.monotonicMillis());
+        Receiver receiver = new Receiver(client, placed, address);
+        client.input().admission(receiver);
         connections.add(client);
         accepted.add(client);
         // Schedule a cycle so that the state thread starts enforcing the handshake timeout. A client that sends nothing
         // would not trigger a cycle by itself.
         executor.schedule();
-        return new Receiver(client, placed, address);
+        return receiver;
     }
 
     @Override
@@ -152,15 +171,18 @@ public final class AcceptStage implements ConnectionHandler {
         executor.runInline();
     }
 
+    /** Certificates are not available yet, so a gateway that is trusted by certificate is recognized by its other connections. */
+    private boolean mayBeGateway(PeerFacts peer) {
+        return !gateways.trusted().isEmpty()
+                && (forwardedCounts.containsKey(peer.remoteAddress().getAddress())
+                        || pluginCalls.during(() -> gateways.trusts(initialIdentities(peer), schemes)));
+    }
+
     /** Counts a new connection. Returns the limit that rejects it, or {@code null} if it is admitted. */
-    private @Nullable Limit admit(InetAddress address) {
-        if (!perAddress.tryAcquire(address)) {
-            return Limit.CONNECTIONS_PER_ADDRESS;
-        }
+    private @Nullable Limit admit() {
         boolean tooMany = total.incrementAndGet() > connectionsMax && connectionsMax > 0;
         if (tooMany || !memory.openConnection(descriptorsMax)) {
             total.decrementAndGet();
-            perAddress.gone(address, false);
             return tooMany ? Limit.CONNECTIONS : Limit.CONNECTION_RESOURCES;
         }
         return null;
@@ -187,11 +209,14 @@ public final class AcceptStage implements ConnectionHandler {
     }
 
     /** Receives the transport's callbacks for an accepted connection. */
-    private final class Receiver implements ByteReceiver {
+    private final class Receiver implements ByteReceiver, Admission {
         private final ClientConnection client;
         private final CountedConnection placed;
         private final InetAddress address;
         private boolean hasReceived;
+
+        /** The peer's own identities, once it has tried to forward a client. */
+        private volatile @Nullable List<Id> gatewayIdentities;
 
         Receiver(ClientConnection client, CountedConnection placed, InetAddress address) {
             this.client = client;
@@ -216,6 +241,67 @@ public final class AcceptStage implements ConnectionHandler {
         }
 
         @Override
+        public @Nullable String admitDirect() {
+            return countFor(address);
+        }
+
+        @Override
+        public @Nullable String admitForwarded(byte[] clientAddress, int port, List<byte[]> certificates) {
+            if (placed.isForwarded()) {
+                return null;
+            }
+            // Set before the check, so that a concurrent reload cannot miss this connection.
+            gatewayIdentities = client.identities();
+            String refusal = trustRefusal();
+            if (refusal != null) {
+                return refusal;
+            }
+            PeerFacts gateway = placed.peer();
+            if (gateways.certificateRequired() && !gateway.certificates().isEmpty() && certificates.isEmpty()) {
+                return refuse(
+                        Limit.GATEWAY_TRUST, "the gateway's client has no certificate, but ssl.clientAuth is need");
+            }
+            PeerFacts peer;
+            try {
+                peer = ForwardedPeer.decode(gateway, clientAddress, port, certificates);
+            } catch (IllegalArgumentException invalid) {
+                return refuse(Limit.GATEWAY_TRUST, "the forwarded client is invalid: " + invalid.getMessage());
+            }
+            refusal = countFor(peer.remoteAddress().getAddress());
+            if (refusal == null) {
+                placed.forward(peer);
+                forwardedCounts.merge(address, 1, Integer::sum);
+                client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
+            }
+            return refusal;
+        }
+
+        /** Logs and returns a reason if the peer is a gateway that is not trusted. Thread-safe. */
+        @Nullable
+        String trustRefusal() {
+            List<Id> identities = gatewayIdentities;
+            return identities == null || gateways.trusts(identities, schemes)
+                    ? null
+                    : refuse(
+                            Limit.GATEWAY_TRUST,
+                            "the gateway at " + address.getHostAddress()
+                                    + " is not trusted; add its address or certificate to gateway.trusted.N on every member");
+        }
+
+        private @Nullable String countFor(InetAddress source) {
+            return placed.countFor(source)
+                    ? null
+                    : refuse(
+                            Limit.CONNECTIONS_PER_ADDRESS,
+                            "the number of connections from " + source.getHostAddress() + " is at the limit");
+        }
+
+        private String refuse(Limit limit, String reason) {
+            limits.exceeded(limit, () -> placed.peer().remoteAddress() + " refused: " + reason);
+            return reason;
+        }
+
+        @Override
         public void taken() {
             replies.unread().markDrained(client);
             executor.schedule();
@@ -227,10 +313,9 @@ public final class AcceptStage implements ConnectionHandler {
             connections.remove(client);
             memory.closeConnection();
             memory.chargeInput(client.memory(), 0);
-            boolean ended = placed.gone();
-            perAddress.gone(address, ended);
-            if (!ended) {
-                total.decrementAndGet();
+            placed.gone();
+            if (placed.isForwarded()) {
+                forwardedCounts.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
             }
             closedConnections.add(client);
             executor.schedule();

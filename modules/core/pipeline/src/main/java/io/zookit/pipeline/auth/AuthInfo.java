@@ -172,6 +172,20 @@ public final class AuthInfo {
         return ids.stream().mapToLong(id -> id.id().length()).sum();
     }
 
+    /** Returns the current identities that the client has authenticated in a scheme, without granted ones. */
+    List<Id> authenticated(String scheme) {
+        removeEnded();
+        return authentications.keySet().stream()
+                .filter(id -> id.scheme().equals(scheme))
+                .toList();
+    }
+
+    /** Returns whether an authenticated identity never expires. */
+    boolean isPermanent(Id id) {
+        Authentication authentication = authentications.get(id);
+        return authentication != null && authentication.checks.peekFirst() == PERMANENT;
+    }
+
     /** Returns the client's current identities. */
     public List<Id> identities() {
         removeEnded();

@@ -22,6 +22,7 @@ public final class ConnectionInput {
 
     private Phase phase = Phase.NEW;
     private @Nullable RelayConnect relay;
+    private Admission admission = (address, port, certificates) -> "the connection has not been accepted";
     private long readNanos;
     private long receivedBytes;
 
@@ -32,6 +33,14 @@ public final class ConnectionInput {
     volatile boolean extendedMultiRead;
 
     ConnectionInput() {}
+
+    public Admission admission() {
+        return admission;
+    }
+
+    public void admission(Admission accepted) {
+        admission = accepted;
+    }
 
     public Phase phase() {
         return phase;

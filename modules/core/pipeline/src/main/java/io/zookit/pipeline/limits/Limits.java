@@ -22,6 +22,7 @@ import java.util.Set;
  * @param rates the request rate limits per path and per user
  * @param sizes the limits for watch memory and for multiRead
  * @param capacityError the code of a write that is refused because of the data limit or low disk space
+ * @param gateways the gateways that may act for other clients
  */
 public record Limits(
         Set<String> requiredSchemes,
@@ -35,7 +36,8 @@ public record Limits(
         ConnectionRate connections,
         RateRules rates,
         SizeLimits sizes,
-        ErrorCode capacityError) {
+        ErrorCode capacityError,
+        GatewayTrust gateways) {
     /** The default length up to which a request counts as small. */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 
@@ -63,7 +65,8 @@ public record Limits(
                 connections,
                 rates,
                 SizeLimits.NONE,
-                CapacityError.DEFAULT);
+                CapacityError.DEFAULT,
+                GatewayTrust.NONE);
     }
 
     /** Returns a configuration in which all of these limits are disabled. */

@@ -1,0 +1,65 @@
+package io.zookit.server;
+
+import io.zookit.config.Config;
+import io.zookit.config.ConfigEntry;
+import io.zookit.kernel.StartException;
+import io.zookit.model.Id;
+import io.zookit.pipeline.limits.GatewayTrust;
+import io.zookit.spi.auth.AuthScheme;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads and validates the keys {@code gateway.trusted.N}. */
+final class TrustedGateways {
+    static final String PREFIX = "gateway.trusted.";
+
+    /** The schemes that identify a peer before its first frame. */
+    private static final Set<String> SCHEMES = Set.of("ip", "x509");
+
+    private TrustedGateways() {}
+
+    static GatewayTrust of(Config config) {
+        return new GatewayTrust(
+                entries(config).stream().map(TrustedGateways::id).toList(),
+                ExposureSummary.showsCertificates(config, "ssl.clientAuth"));
+    }
+
+    /**
+     * Validates each entry with its scheme.
+     *
+     * @throws StartException if an entry could never match
+     */
+    static void check(Config config, List<AuthScheme> chosen) {
+        List<String> errors = new ArrayList<>();
+        for (ConfigEntry entry : entries(config)) {
+            Id id = id(entry);
+            Optional<AuthScheme> scheme = chosen.stream()
+                    .filter(each -> each.scheme().equals(id.scheme()))
+                    .findFirst();
+            if (!SCHEMES.contains(id.scheme())
+                    || (scheme.isPresent() && !scheme.get().valid(id.id()))) {
+                errors.add(entry.shown()
+                        + ": expected one gateway, such as ip:10.0.0.5, ip:10.0.0.0/24 or x509:CN=gateway.");
+            } else if (scheme.isEmpty()) {
+                errors.add(entry.shown() + ": no selected plugin provides the scheme " + id.scheme()
+                        + ". Add it to plugin.auth.");
+            }
+        }
+        if (!errors.isEmpty()) {
+            throw new StartException(errors);
+        }
+    }
+
+    private static List<ConfigEntry> entries(Config config) {
+        return config.entries().stream()
+                .filter(entry -> entry.key().startsWith(PREFIX))
+                .toList();
+    }
+
+    private static Id id(ConfigEntry entry) {
+        String[] parts = entry.value().split(":", 2);
+        return new Id(parts[0].strip(), parts.length == 2 ? parts[1].strip() : "");
+    }
+}
