@@ -90,7 +90,9 @@ class KeyCatalogueTest {
             // than this release, are not among those strings.
             boolean known = theirs.contains(key.name())
                     || key.name().startsWith("ssl.x509.clientCert")
-                    || (key.isPattern() && !key.name().startsWith("limits."))
+                    || (key.isPattern()
+                            && !key.name().startsWith("limits.")
+                            && !key.name().startsWith("gateway."))
                     || KeyCatalogue.isForeign(key)
                     || key.name().startsWith("metricsProvider.")
                     || key.name().startsWith("multiRead.")

@@ -10,6 +10,7 @@ import io.zookit.pipeline.arrival.AuthenticateStage;
 import io.zookit.pipeline.arrival.DecodeStage;
 import io.zookit.pipeline.arrival.HandshakeTimeouts;
 import io.zookit.pipeline.arrival.RequestRing;
+import io.zookit.pipeline.auth.IdentityTickets;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.connection.RunQueue;
@@ -26,6 +27,7 @@ import io.zookit.pipeline.memory.MemoryShedder;
 import io.zookit.pipeline.prepare.AdmissionControl;
 import io.zookit.pipeline.prepare.ConnectHandler;
 import io.zookit.pipeline.prepare.PrepareStage;
+import io.zookit.pipeline.prepare.RelayTickets;
 import io.zookit.pipeline.prepare.RequestRouter;
 import io.zookit.pipeline.prepare.StartConditions;
 import io.zookit.pipeline.reload.LiveSettings;
@@ -134,8 +136,10 @@ final class ClientStages {
                 clock,
                 violations,
                 retention::waitsForLeader);
+        RelayTickets tickets = new RelayTickets(
+                new IdentityTickets(parts.passwords(), clock, state.grants), accept.connections(), replies, clock);
         PrepareStage prepare =
-                new PrepareStage(conditions, connects, router, state.responses, replies, memory, violations);
+                new PrepareStage(conditions, connects, tickets, router, state.responses, replies, memory, violations);
         RequestScheduler scheduler = new RequestScheduler(runQueue, conditions, prepare, clock);
         HandshakeTimeouts handshakes = new HandshakeTimeouts(
                 accept.accepted(), options.handshakeTimeoutMillis(), commandRunner::isResponding, server.statistics());
@@ -150,6 +154,7 @@ final class ClientStages {
                 TimedTask.of(now -> authenticate.denyTimedOut(now, replies), now -> authenticate.nextDeadlineMillis()),
                 TimedTask.of(now -> commandRunner.continueResponses(), commandRunner::nextDeadlineMillis),
                 state.relays,
+                tickets,
                 state.heap,
                 new MemoryShedder(
                         memory,

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,9 @@ class AuthPluginTest {
                 PluginSource.several(
                         PluginSource.services(getClass().getClassLoader()),
                         PluginSource.instances(
-                                new Provider(new TwoSteps()), new Provider(new Broken()), new Provider(new Tokens()))));
+                                new Provider(new TwoSteps(valid::get)),
+                                new Provider(new Broken()),
+                                new Provider(new Tokens()))));
         client = RawClient.open(server.clientAddress());
     }
 
@@ -294,7 +297,7 @@ class AuthPluginTest {
     }
 
     /** Says who it is, and says so again when asked. */
-    private final class TwoSteps implements AuthScheme {
+    record TwoSteps(BooleanSupplier lasts) implements AuthScheme {
         @Override
         public String scheme() {
             return "sasl";
@@ -313,7 +316,7 @@ class AuthPluginTest {
                         return new AuthStep.Continue(bytes("who is " + name + "?"));
                     }
                     return text.equals("me")
-                            ? new AuthStep.Identities(List.of(name), valid::get)
+                            ? new AuthStep.Identities(List.of(name), lasts)
                             : new AuthStep.Denied("somebody else");
                 }
 
@@ -383,7 +386,7 @@ class AuthPluginTest {
     }
 
     /** Provides a scheme under its own name. */
-    private record Provider(AuthScheme product) implements AuthSchemeProvider {
+    record Provider(AuthScheme product) implements AuthSchemeProvider {
         @Override
         public String id() {
             return product.scheme();

@@ -10,6 +10,8 @@ import io.zookit.operation.LimitListener;
 import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
+import io.zookit.pipeline.auth.IdentityTickets;
+import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.limits.MemoryAccount;
@@ -18,9 +20,12 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -238,11 +243,41 @@ public final class DecodeStage {
         // Reading pauses until the state thread has handled the connect request and resumes the connection.
         connection.input().phase(Phase.CONNECTING);
         ConnectRequest bounded = withoutLongPassword(request);
+        if (!admit(connection, bounded)) {
+            return true;
+        }
         if (publish(event -> event.connect(connection, bounded))) {
             return true;
         }
         connection.input().phase(Phase.NEW);
         return false;
+    }
+
+    /** Admits the peer, or the client that it forwards. Otherwise closes the connection and returns false. */
+    private boolean admit(ClientConnection connection, ConnectRequest request) {
+        RelayConnect relay = connection.input().relay();
+        RelayConnect.ForwardedClient client = relay == null ? null : relay.client();
+        Admission admission = connection.input().admission();
+        String refusal = client == null
+                ? admission.admitDirect()
+                : admission.admitForwarded(client.address(), client.port(), client.certificates());
+        if (relay != null) {
+            // The frame is not charged, so only its small parts are kept.
+            connection
+                    .input()
+                    .relay(new RelayConnect(request, relay.heartbeatMillis(), null, relay.ticket(), relay.move()));
+            if (relay.ticket().length > IdentityTickets.BYTES_MAX) {
+                refusal = "the ticket is too long";
+            }
+            if (refusal != null) {
+                // Another member may accept a session that is moving.
+                RelayNotice.Kind kind = relay.move() == null ? RelayNotice.Kind.CLOSE : RelayNotice.Kind.LEAVE;
+                JuteWriter notice = new JuteWriter(256);
+                new RelayNotice(kind, 0, 0, refusal.getBytes(StandardCharsets.UTF_8)).write(notice);
+                connection.transport().send(notice.toByteBuffer());
+            }
+        }
+        return refusal == null || refuse(connection, refusal);
     }
 
     /** Drops a password that is too long to match, because a connect request is not charged while it waits. */

@@ -16,6 +16,11 @@ public final class OpenExchange {
         exchange = unfinished;
     }
 
+    /** Returns whether an exchange is unfinished. The state thread may call this while it handles the result of a step. */
+    public boolean isOpen() {
+        return exchange != null;
+    }
+
     /** Removes the exchange, and returns it if it belongs to the given scheme. */
     public @Nullable AuthExchange take(String schemeName) {
         AuthExchange open = scheme.equals(schemeName) ? exchange : null;

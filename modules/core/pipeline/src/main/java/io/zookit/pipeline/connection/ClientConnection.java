@@ -251,6 +251,7 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns whether another member could continue this relay's connection. */
     public boolean isMovable() {
         return relay().fenced
+                && !relay().identitiesPinned
                 && session != null
                 && !session.isLocal()
                 && !session.isUpgrading()
@@ -324,6 +325,11 @@ public final class ClientConnection implements Caller, CommandClient {
         }
         verdict.log().accept("the client exceeds the maximum number of identities");
         return false;
+    }
+
+    /** Returns the authenticated identities, or {@code null} if the client has sent no credentials. */
+    public @Nullable AuthInfo authInfo() {
+        return authInfo;
     }
 
     /** Returns the heap of the authenticated identities, the events that wait for their renewal, and a replay. */

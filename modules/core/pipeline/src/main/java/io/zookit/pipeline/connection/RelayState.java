@@ -23,5 +23,8 @@ public final class RelayState {
     /** Why the transport thread has stopped reading. It replaces the next heartbeat, which closes the connection. */
     public volatile @Nullable String invalidInput;
 
+    /** Whether a move would lose identities, or interrupt a login. */
+    public boolean identitiesPinned;
+
     RelayState() {}
 }

@@ -24,6 +24,7 @@ public final class PrepareStage {
 
     private final StartConditions conditions;
     private final ConnectHandler connects;
+    private final RelayTickets tickets;
     private final RequestRouter router;
     private final ResponseSequencer responses;
     private final ReplyStage replies;
@@ -33,6 +34,7 @@ public final class PrepareStage {
     public PrepareStage(
             StartConditions conditions,
             ConnectHandler connects,
+            RelayTickets tickets,
             RequestRouter router,
             ResponseSequencer responses,
             ReplyStage replies,
@@ -40,6 +42,7 @@ public final class PrepareStage {
             LimitListener limits) {
         this.conditions = conditions;
         this.connects = connects;
+        this.tickets = tickets;
         this.router = router;
         this.responses = responses;
         this.replies = replies;
@@ -63,7 +66,9 @@ public final class PrepareStage {
             start(connection, request);
         } else if (connect != null) {
             queue.connect(null);
-            connects.connect(connection, connect);
+            if (tickets.redeem(connection) && chargeIdentities(connection, 0)) {
+                connects.connect(connection, connect);
+            }
         } else {
             Authentication result = Objects.requireNonNull(queue.authentication(), "authentication");
             queue.authentication(null);
@@ -99,6 +104,7 @@ public final class PrepareStage {
         if (!chargeIdentities(connection, 0)) {
             return;
         }
+        tickets.authenticated(connection);
         if (result.saslRequest()) {
             Request request = Request.sasl(
                     result.xid(), verdict.token(), connection.input().readNanos());

@@ -13,10 +13,13 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.arrival.PausedConnections;
+import io.zookit.pipeline.auth.IdentityTickets;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.prepare.PrepareStage;
+import io.zookit.pipeline.prepare.RelayTickets;
 import io.zookit.pipeline.prepare.StartConditions;
+import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.JuteWriter;
@@ -70,6 +73,11 @@ class RequestSchedulerTest {
             new PrepareStage(
                     conditions,
                     fixture.connects,
+                    new RelayTickets(
+                            new IdentityTickets(SessionPasswords.compatible(), clock, List.of()),
+                            List.of(),
+                            fixture.replies,
+                            clock),
                     fixture.router,
                     fixture.responses,
                     fixture.replies,
