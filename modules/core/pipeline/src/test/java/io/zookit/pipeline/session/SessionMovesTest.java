@@ -247,4 +247,29 @@ class SessionMovesTest {
             }
         }
     }
+
+    @Test
+    void theLeaderRefusesAConditionalMoveBehindAReconnectThatIsOnlyProposed() {
+        become(Role.LEADING, true);
+        int timeout = PipelineFixture.TIMEOUT_MILLIS;
+        fixture.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 1), 0);
+        fixture.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 2), 0);
+        fixture.owners.move(LEARNER + 1, SESSION, timeout, MoveRecords.token(3, 1));
+        fixture.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 3), 0);
+
+        assertEquals(
+                List.of(MOVED, MOVED, MOVED, MoveRecords.SUPERSEDED),
+                fixture.proposals.queue().stream().map(InFlight::txn).toList());
+        assertFalse(fixture.owners.claim(LEARNER, SESSION));
+    }
+
+    @Test
+    void theLeaderRefusesAConditionalMoveFromBeforeItsHistory() {
+        become(Role.LEADING, true);
+        fixture.state.history().moves().unknownUpTo(5);
+        fixture.owners.moveIfLatest(
+                LEARNER, SESSION, PipelineFixture.TIMEOUT_MILLIS, MoveRecords.conditionalToken(2, 1), 4);
+
+        assertEquals(MoveRecords.UNVERIFIED, fixture.proposals.queue().element().txn());
+    }
 }
