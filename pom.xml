@@ -49,6 +49,7 @@
         <module>modules/tools/cli</module>
         <module>modules/tools/shell</module>
         <module>modules/tools/backup</module>
+        <module>modules/tools/gateway</module>
         <module>modules/tools/takeover</module>
         <module>modules/tools/launchers</module>
         <module>modules/testing/tck</module>

@@ -42,6 +42,11 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-gateway</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-takeover</artifactId>
             <version>${project.version}</version>
         </dependency>
@@ -340,7 +345,7 @@
                                     <fileset dir=".." includes="conf/**,docs/**,LICENSE,NOTICE,README.md,SECURITY.md,ARCHITECTURE.md,CHANGELOG.md" excludes="docs/examples/target/**"/>
                                     <!-- The deployment files that the docs refer to. Image and package build scripts stay in the
                                          source tree. -->
-                                    <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/zookit.service"/>
+                                    <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/*.service"/>
                                 </copy>
                                 <!-- A list that needs non-default plugins has a configuration file next to it, such as minimal.cfg. -->
                                 <concat destfile="${distribution.directory}/conf/zoo_sample.cfg" append="true" fixlastline="true">

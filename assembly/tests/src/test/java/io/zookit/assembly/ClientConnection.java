@@ -30,11 +30,11 @@ final class ClientConnection implements AutoCloseable {
     private final ClientCodec codec = new ClientCodec();
     private final byte[] buffer = new byte[8_192];
 
-    /** Connects to a member and performs the handshake. The timeout applies to each of the two. */
-    ConnectResponse connect(Member member, ConnectRequest request, int timeoutMillis) throws IOException {
+    /** Connects to a loopback port and performs the handshake. The timeout applies to each of the two. */
+    ConnectResponse connect(int port, ConnectRequest request, int timeoutMillis) throws IOException {
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(timeoutMillis);
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), member.clientPort()), timeoutMillis);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMillis);
         ByteArrayOutputStream encoded = new ByteArrayOutputStream();
         request.serialize(BinaryOutputArchive.getArchive(encoded), "connect");
         socket.getOutputStream().write(framed(encoded.toByteArray()));
@@ -42,7 +42,7 @@ final class ClientConnection implements AutoCloseable {
         DataInputStream input = new DataInputStream(socket.getInputStream());
         int length = input.readInt();
         if (length < 0 || length > CONNECT_RESPONSE_BYTES_MAX) {
-            throw new AssertionError("Server " + member.id() + " sent a connect response of " + length + " bytes");
+            throw new AssertionError("The server on port " + port + " sent a connect response of " + length + " bytes");
         }
         byte[] body = new byte[length];
         input.readFully(body);

@@ -30,6 +30,7 @@ final class FaultRun implements AutoCloseable {
     private final List<String> journal = new ArrayList<>();
     private Optional<SlowDisk> disks = Optional.empty();
     private Optional<Ledger> ledger = Optional.empty();
+    private Optional<GatewayProcess> gateway = Optional.empty();
     private Workload workload;
 
     FaultRun(FaultSchedule schedule, Path directory) {
@@ -140,6 +141,10 @@ final class FaultRun implements AutoCloseable {
     /** Starts the workload, and waits until every member has completed a write. */
     void startClients() throws Exception {
         workload = Workload.start(ensemble, schedule.timing(), schedule.has(Option.LOCAL_SESSIONS), schedule.seed());
+        if (GatewayProcess.isRequested()) {
+            gateway = Optional.of(new GatewayProcess(directory, ensemble.connectString(), List.of()));
+            workload.addGatewayClients(gateway.get().port(), schedule.seed());
+        }
         workload.awaitWrites(ensemble.members());
     }
 
@@ -232,6 +237,9 @@ final class FaultRun implements AutoCloseable {
             ledger.get().stop(ensemble);
         }
         long operations = workload.stopAndCheck();
+        gateway.ifPresent(used -> System.out.printf(
+                "seed-%d: the gateway moved %d sessions and closed %d connections%n",
+                schedule.seed(), used.metric("moves_total"), used.metric("disconnects_total")));
         if (ledger.isPresent()) {
             ensemble.assertHolds(ledger.get(), "At the end");
         } else {
@@ -251,6 +259,10 @@ final class FaultRun implements AutoCloseable {
 
     /** Writes the output of each member to {@code server-N.log}. */
     void writeLogs() throws IOException {
+        if (gateway.isPresent()) {
+            Files.writeString(
+                    directory.resolve("gateway.log"), gateway.get().process().text());
+        }
         for (Member member : ensemble.members()) {
             Files.writeString(directory.resolve("server-" + member.id() + ".log"), member.text());
         }
@@ -260,6 +272,7 @@ final class FaultRun implements AutoCloseable {
     public void close() throws IOException {
         try (ensemble) {
             ledger.ifPresent(Ledger::close);
+            gateway.ifPresent(GatewayProcess::close);
             if (workload != null) {
                 workload.close();
             }

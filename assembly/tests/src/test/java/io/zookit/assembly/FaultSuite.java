@@ -54,7 +54,7 @@ final class FaultSuite {
         return "assembly/tests/faults.sh --distribution " + Distribution.built().directory()
                 + Distribution.other()
                         .map(other -> " --other " + other.directory())
-                        .orElse("") + " " + arguments;
+                        .orElse("") + (GatewayProcess.isRequested() ? " --gateway " : " ") + arguments;
     }
 
     /**

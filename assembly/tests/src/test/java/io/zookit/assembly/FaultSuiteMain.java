@@ -20,6 +20,7 @@ final class FaultSuiteMain {
 
               --distribution DIR  the distribution to test (default: assembly/target/zookit)
               --other DIR         a second distribution, which replaces Apache ZooKeeper in every second mixed ensemble
+              --gateway           add clients that connect through a session gateway
               --jobs N            run N schedules at a time (default: 1)
               --list              print the schedules without running them
               --compare           also run each schedule on Apache ZooKeeper, and print a table of the disruptions;
@@ -71,6 +72,7 @@ final class FaultSuiteMain {
             switch (word) {
                 case "--distribution" -> System.setProperty("zookit.distribution", value(word, words));
                 case "--other" -> System.setProperty("zookit.otherDistribution", value(word, words));
+                case "--gateway" -> System.setProperty("zookit.viaGateway", "true");
                 case "--jobs" -> jobs = positive(word, words);
                 case "--rounds" -> rounds = positive(word, words);
                 case "--list" -> list = true;
@@ -83,6 +85,9 @@ final class FaultSuiteMain {
         }
         if (list && compare) {
             throw new IllegalArgumentException("--list and --compare exclude each other");
+        }
+        if (compare && GatewayProcess.isRequested()) {
+            throw new IllegalArgumentException("--gateway and --compare exclude each other");
         }
         // Both throw if a directory holds no distribution.
         Distribution.built();

@@ -32,6 +32,7 @@ final class Server implements AutoCloseable {
     private final Path directory;
     private final int port;
     private Running running;
+    private GatewayProcess gateway;
 
     private Server(Distribution distribution, Path directory, int port, Running running) {
         this.distribution = distribution;
@@ -54,6 +55,9 @@ final class Server implements AutoCloseable {
         writeConfiguration(directory, port, configuration);
         Server server = new Server(distribution, directory, port, launch(distribution, directory, environment));
         server.running.awaitLine(READY);
+        if (GatewayProcess.isRequested()) {
+            server.gateway = new GatewayProcess(directory, server.connectString(), List.of("jute.maxbuffer=8000000"));
+        }
         return server;
     }
 
@@ -142,7 +146,7 @@ final class Server implements AutoCloseable {
     }
 
     String connectString() {
-        return "127.0.0.1:" + port;
+        return gateway == null ? "127.0.0.1:" + port : gateway.connectString();
     }
 
     /** The answer to a four-letter word. */
@@ -169,5 +173,8 @@ final class Server implements AutoCloseable {
     @Override
     public void close() {
         running.close();
+        if (gateway != null) {
+            gateway.close();
+        }
     }
 }

@@ -32,6 +32,7 @@ final class Workload implements AutoCloseable {
     private final Histories histories = new Histories();
     private final DisruptionRecorder disruption = new DisruptionRecorder();
     private boolean disconnectsForbidden;
+    private int gatewayPort;
 
     private Workload(Ensemble ensemble, Timing timing, boolean localSessions, long seed) {
         this.ensemble = ensemble;
@@ -55,6 +56,21 @@ final class Workload implements AutoCloseable {
         Workload workload = new Workload(ensemble, timing, localSessions, seed);
         workload.clients.forEach(WorkloadClient::start);
         return workload;
+    }
+
+    /** Starts as many clients of a gateway as there are Zookit members. */
+    void addGatewayClients(int port, long seed) {
+        gatewayPort = port;
+        for (Member member : members()) {
+            if (member.kind() == Member.Kind.OURS) {
+                add(Role.RELAYED, member, seed);
+                clients.get(clients.size() - 1).start();
+            }
+        }
+    }
+
+    int gatewayPort() {
+        return gatewayPort;
     }
 
     List<Member> members() {
@@ -132,6 +148,7 @@ final class Workload implements AutoCloseable {
         // Requests are paced, so a short run may have to continue until its histories prove anything.
         await(() -> histories.answered() >= CHECKED_OPERATIONS_MIN, () -> "the clients have completed more requests");
         awaitWrites(members());
+        awaitProgress(client -> client.role() == Role.RELAYED);
         clients.forEach(WorkloadClient::drain);
         await(() -> clients.stream().allMatch(WorkloadClient::isIdle), () -> "all requests are complete: " + clients);
         assertTrue(

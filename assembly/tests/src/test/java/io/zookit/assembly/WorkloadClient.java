@@ -37,6 +37,8 @@ final class WorkloadClient {
         READER,
         /** A writer that keeps moving its session to a random member, with requests in flight. */
         ROAMER,
+        /** A writer that connects only to the gateway. Its home member stands for whichever member the gateway uses. */
+        RELAYED,
         /** Opens a short session on one random member after another, and accepts read-only mode. */
         VISITOR;
 
@@ -148,6 +150,9 @@ final class WorkloadClient {
 
     private Member nextMember() {
         List<Member> members = workload.members();
+        if (role == Role.RELAYED) {
+            return home;
+        }
         if (!role.isResident()) {
             return members.get(random.nextInt(members.size()));
         }
@@ -196,8 +201,10 @@ final class WorkloadClient {
                 session == null ? 0 : session.id(),
                 password,
                 role == Role.VISITOR);
-        ConnectResponse response =
-                connection.connect(member, request, workload.timing().connectTimeoutMillis());
+        ConnectResponse response = connection.connect(
+                role == Role.RELAYED ? workload.gatewayPort() : member.clientPort(),
+                request,
+                workload.timing().connectTimeoutMillis());
         if (response.getTimeOut() > 0) {
             if (session == null) {
                 session = new WorkloadSession(number, response.getSessionId(), workload.histories(), random);

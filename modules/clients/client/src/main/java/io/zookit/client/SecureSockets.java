@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Map;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -30,6 +31,11 @@ public final class SecureSockets extends SSLSocketFactory {
      */
     public static SecureSockets of(Map<String, String> properties) {
         return new SecureSockets(TlsConnector.read(properties));
+    }
+
+    /** Creates a client-mode engine for a non-blocking connection to a server. */
+    public SSLEngine engine(String host, int port) {
+        return tls.engine(host, port);
     }
 
     /** Returns whether hostname verification is enabled. */

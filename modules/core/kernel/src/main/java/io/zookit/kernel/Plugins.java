@@ -103,6 +103,15 @@ public final class Plugins {
     }
 
     /**
+     * Discovers, configures and creates only the transport and the metrics plugins, for a process without data.
+     *
+     * @throws StartException if the configuration or one of these plugins is invalid
+     */
+    public static Plugins loadTransportAndMetrics(Config config, PluginSource source, Surroundings surroundings) {
+        return load(config, source, surroundings, EnumSet.of(PluginKind.TRANSPORT, PluginKind.METRICS));
+    }
+
+    /**
      * Performs the same steps as {@link #load}, but only to collect problems.
      *
      * @return all errors, warnings and notes about the configuration and the selected plugins

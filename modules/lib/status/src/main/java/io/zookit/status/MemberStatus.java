@@ -45,6 +45,8 @@ public final class MemberStatus {
         ZNODES,
         /** {@code true} or {@code false}; present if and only if the member supports draining and leader transfer. */
         DRAINING,
+        /** {@code true} if the member supports the protocol of session gateways. */
+        RELAY,
         /** The bytes by which the data can grow before writes are rejected. */
         HEAP_HEADROOM_BYTES,
         /** The size of the data at which writes are rejected. */

@@ -40,6 +40,7 @@ class CodeRulesTest {
     private static final Set<String> MAINS = Set.of(
             "io.zookit.server.Main",
             "io.zookit.cli.Main",
+            "io.zookit.gateway.Main",
             "io.zookit.takeover.Main",
             "io.zookit.shell.Main",
             "io.zookit.tck.ServerProcess",

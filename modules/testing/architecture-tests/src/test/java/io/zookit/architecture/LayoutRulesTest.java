@@ -137,6 +137,16 @@ class LayoutRulesTest {
                             "io.zookit.server",
                             "io.zookit.shell",
                             "io.zookit.status")),
+            Map.entry(
+                    "gateway",
+                    Set.of(
+                            "io.zookit.client",
+                            "io.zookit.kernel",
+                            "io.zookit.relay",
+                            "io.zookit.status",
+                            "io.zookit.wire",
+                            "info.picocli",
+                            "org.slf4j")),
             Map.entry("takeover", Set.of("io.zookit.client", "io.zookit.status", "info.picocli")),
             Map.entry(
                     "client",

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 public abstract class TransportContract
         implements TransportStarting,
                 TransportMoving,
+                TransportConnecting,
                 TransportReceiving,
                 TransportSending,
                 TransportSharing,

@@ -7,12 +7,14 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tls.HandshakeFailure;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -26,14 +28,21 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
     private final LoopCycleEnd round;
     private final NettySettings settings;
     private final @Nullable Encryption encryption;
+    private final Function<NettyConnection, ByteReceiver> receivers;
     private @Nullable NettyConnection connection;
 
     /**
      * Creates the handler for one channel.
      *
      * @param encryption receives handshake failures; {@code null} on a port without TLS
+     * @param receivers creates the receiver for the connection
      */
-    ConnectionChannelHandler(LoopCycleEnd round, NettySettings settings, @Nullable Encryption encryption) {
+    ConnectionChannelHandler(
+            LoopCycleEnd round,
+            NettySettings settings,
+            @Nullable Encryption encryption,
+            Function<NettyConnection, ByteReceiver> receivers) {
+        this.receivers = receivers;
         this.round = round;
         this.settings = settings;
         this.encryption = encryption;
@@ -52,7 +61,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         if (remote instanceof InetSocketAddress from && local instanceof InetSocketAddress to) {
             NettyConnection opened = new NettyConnection(context, round, settings, new PeerFacts(from, to, List.of()));
             connection = opened;
-            opened.open();
+            opened.open(receivers);
         } else {
             // The peer has already disconnected.
             var unused = context.close();

@@ -40,7 +40,8 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
             throw new IllegalStateException("A channel was registered on a loop of another transport");
         }
         channel.config().setRecvByteBufAllocator(round.receiveBuffer());
-        ConnectionChannelHandler last = new ConnectionChannelHandler(round, settings, encryption);
+        ConnectionChannelHandler last =
+                new ConnectionChannelHandler(round, settings, encryption, round.handler()::opened);
         if (encryption != null) {
             channel.pipeline().addLast(new TlsRecordFramer(encryption, takesPlain, last));
         }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     private int countedBytes;
 
     private boolean stoppedByReceiver;
+    private boolean outbound;
     private boolean slowReader;
     /** Whether to notify the request pipeline when pending output falls to the low watermark. */
     private boolean muchPending;
@@ -140,10 +142,10 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     /** Registers the connection with the request pipeline and obtains the receiver for inbound bytes. */
-    void open() {
+    void open(Function<NettyConnection, ByteReceiver> receivers) {
         round.opened(this);
         try {
-            ByteReceiver made = round.handler().opened(this);
+            ByteReceiver made = receivers.apply(this);
             receiver = made;
             incoming = new InboundBuffer(made, context.alloc());
         } catch (Throwable failure) {
@@ -170,6 +172,11 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             pipelineFailed(failure);
         }
         countLeft();
+    }
+
+    /** Keeps reading while output is pending. If both ends of a connection paused, they would deadlock. */
+    void markOutbound() {
+        outbound = true;
     }
 
     /** Switches the connection to TLS for all further traffic. */
@@ -293,7 +300,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (gone) {
             return;
         }
-        slowReader = slowReader || outgoing.copiedBytes() > settings.writeHighBytes();
+        slowReader = slowReader || (!outbound && outgoing.copiedBytes() > settings.writeHighBytes());
         if (inputEnded && !held()) {
             closing = true;
         }

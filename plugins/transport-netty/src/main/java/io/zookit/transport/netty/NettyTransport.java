@@ -1,10 +1,13 @@
 package io.zookit.transport.netty;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SingleThreadEventLoop;
 import io.zookit.model.Check;
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.ConnectionHandler;
 import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
@@ -18,8 +21,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +37,8 @@ import org.slf4j.LoggerFactory;
 final class NettyTransport implements Transport {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
 
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+
     private final NettySettings settings;
     private final ThreadFactory threads;
     private final Supplier<Encryption> encryptions;
@@ -38,8 +46,8 @@ final class NettyTransport implements Transport {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable EventLoops loops;
-    // This field and all following ones are guarded by this.
-    private Map<EventLoop, LoopCycleEnd> rounds = Map.of();
+    // This field and all following ones are written under the lock of this.
+    private volatile Map<EventLoop, LoopCycleEnd> rounds = Map.of();
     /** Volatile because metrics read it without the lock. */
     private volatile @Nullable Encryption encryption;
 
@@ -104,15 +112,18 @@ final class NettyTransport implements Transport {
             @Nullable Encryption with,
             boolean takesPlain) {
         EventLoops on = openLoops();
-        Map<EventLoop, LoopCycleEnd> served = rounds.isEmpty() ? newRounds(on, handler) : rounds;
+        boolean first = rounds.isEmpty();
+        Map<EventLoop, LoopCycleEnd> served = first ? newRounds(on, handler) : rounds;
+        // The first accepted connection may already cause an outbound one.
+        rounds = served;
         try {
             ListeningPort opened = ListeningPort.open(
                     bootstrap(on, backlog, new ConnectionInitializer(served, settings, with, takesPlain)), address);
-            rounds = served;
             watchFiles(on);
             return opened;
         } catch (TransportException failure) {
-            if (rounds.isEmpty()) {
+            if (first) {
+                rounds = Map.of();
                 served.values().forEach(LoopCycleEnd::release);
             }
             throw failure;
@@ -174,6 +185,32 @@ final class NettyTransport implements Transport {
             bootstrap.option(ChannelOption.SO_BACKLOG, backlog);
         }
         return bootstrap;
+    }
+
+    @Override
+    public void connect(
+            InetSocketAddress address,
+            @Nullable SSLEngine tls,
+            Function<Connection, ByteReceiver> opened,
+            Consumer<Throwable> failed) {
+        EventLoops on = loops;
+        LoopCycleEnd round = on == null ? null : rounds.get(on.first());
+        if (on == null || round == null) {
+            throw new IllegalStateException("Cannot connect through a transport that is not listening");
+        }
+        var unused = new Bootstrap()
+                .group(on.first())
+                .channel(on.channelType())
+                .disableResolver()
+                .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .handler(new OutboundInitializer(round, settings, tls, opened))
+                .connect(address)
+                .addListener(attempt -> {
+                    if (!attempt.isSuccess()) {
+                        execute(() -> failed.accept(attempt.cause()));
+                    }
+                });
     }
 
     @Override

@@ -2,6 +2,10 @@ package io.zookit.spi.transport;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts connections and transfers bytes. A transport is independent of the ZooKeeper protocol; the server handles
@@ -70,6 +74,26 @@ public interface Transport extends Executor, AutoCloseable {
                 "Cannot listen on " + address.getHostString() + ":" + address.getPort()
                         + ": this transport keeps the address it was started with. Restart the server.",
                 new UnsupportedOperationException("listenAt"));
+    }
+
+    /**
+     * Opens an outbound connection, as a gateway does. Requires a started transport, and does not block. Exactly one of
+     * the callbacks runs later, unless the transport is closed first. The callbacks and the connection use the thread of
+     * {@link #execute}. Pending output never pauses reading from an outbound connection, so the caller must limit it.
+     *
+     * @param address a resolved address
+     * @param tls an engine in client mode, or {@code null} for plaintext; a failed handshake closes the connection
+     * @param opened returns the receiver for the new connection
+     * @param failed receives the reason why there is no connection
+     * @throws TransportException if the transport has no outbound connections, which is the default
+     */
+    default void connect(
+            InetSocketAddress address,
+            @Nullable SSLEngine tls,
+            Function<Connection, ByteReceiver> opened,
+            Consumer<Throwable> failed) {
+        throw new TransportException(
+                "This transport cannot open connections.", new UnsupportedOperationException("connect"));
     }
 
     /**

@@ -90,7 +90,8 @@ public final class PluginLayer {
             }
             String provided = directory.place() + ": module " + name + " is provided by the server. Remove "
                     + PluginDirectory.fileName(module);
-            if (isShared(name)) {
+            // Plugins bundle the TLS library and expose none of its types, so a gateway can have its own copy.
+            if (isShared(name) && !name.equals("io.zookit.tls")) {
                 faults.add(provided + ".");
             } else if (firstAutomatic().isPresent()) {
                 // An automatic module would read both copies.

@@ -29,6 +29,7 @@ final class MemberStatusReport {
         MemberStatus.Builder status = MemberStatus.builder()
                 .set(Field.STATE, (facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS).text())
                 .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
+                .set(Field.RELAY, "true")
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
                 .set(Field.ZXID, facts.lastZxid())
                 .set(

@@ -1,0 +1,34 @@
+#!/usr/bin/env bash
+# Runs a session gateway in the foreground: zkGateway.sh --help. GATEWAY_JVMFLAGS holds additional JVM options.
+
+script="${BASH_SOURCE[0]}"
+while [ -L "$script" ]; do
+  target="$(readlink "$script")"
+  case "$target" in
+    /*) script="$target" ;;
+    *) script="$(dirname "$script")/$target" ;;
+  esac
+done
+ZOOBINDIR="$(CDPATH='' cd "$(dirname "$script")" && pwd -P)"
+
+# shellcheck source=/dev/null
+. "$ZOOBINDIR/zkEnv.sh"
+use_utf8
+
+# A restarted member may have a new address, so names are cached only briefly.
+java_command=("$JAVA" -Xmx256m -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=0)
+if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
+  java_command+=("--enable-native-access=io.zookit.kernel")
+fi
+if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
+  java_command+=("--sun-misc-unsafe-memory-access=allow")
+fi
+user_flags=()
+read_flags "${GATEWAY_JVMFLAGS:-}"
+exec "${java_command[@]}" \
+  "-Dlogback.configurationFile=$ZOOKEEPER_PREFIX/conf/logback.xml" \
+  "${user_flags[@]}" \
+  "-Dzookit.plugins=$ZOOPLUGINDIR" \
+  --module-path "${ZOOLIBDIR:?}" \
+  --add-modules ALL-DEFAULT,io.zookit.tls \
+  -m io.zookit.gateway/io.zookit.gateway.Main "$@"

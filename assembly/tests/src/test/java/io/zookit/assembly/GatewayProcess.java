@@ -1,0 +1,83 @@
+package io.zookit.assembly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** A session gateway of the built distribution. */
+final class GatewayProcess implements AutoCloseable {
+    private final int port = Server.freePort();
+    private final int metricsPort = Server.freePort();
+    private final Running running;
+
+    /** Starts a gateway with the lines of a configuration file and further options, and waits until it listens. */
+    GatewayProcess(Path directory, String servers, List<String> lines, String... options) {
+        try {
+            Path file = Files.writeString(
+                    Files.createDirectories(directory).resolve("gateway-" + port + ".cfg"),
+                    "metricsProvider.httpHost=127.0.0.1\n" + String.join("\n", lines));
+            List<String> all = new ArrayList<>(List.of(
+                    "--servers=" + servers, "--port=" + port, "--metrics-port=" + metricsPort, "--config=" + file));
+            all.addAll(List.of(options));
+            running = launch(directory, all);
+            running.awaitLine("Gateway is ready");
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError("Cannot start a gateway", e);
+        }
+    }
+
+    /** Returns whether the property {@code zookit.viaGateway} routes the clients of other tests through a gateway. */
+    static boolean isRequested() {
+        return Boolean.getBoolean("zookit.viaGateway");
+    }
+
+    static Running launch(Path directory, List<String> options) {
+        List<String> command = new ArrayList<>(options);
+        command.add(
+                0, Distribution.built().directory().resolve("bin/zkGateway.sh").toString());
+        return Running.start(
+                directory, Map.of("GATEWAY_JVMFLAGS", "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"), command);
+    }
+
+    int port() {
+        return port;
+    }
+
+    String connectString() {
+        return "127.0.0.1:" + port;
+    }
+
+    Running process() {
+        return running;
+    }
+
+    HttpPage page(String path) {
+        return HttpPage.get(metricsPort, path);
+    }
+
+    /** Returns the sum of the samples whose name and labels start with {@code gateway_} and this text. */
+    long metric(String start) {
+        HttpPage page = page("/metrics");
+        assertEquals(200, page.status(), running::text);
+        return (long) page.body()
+                .lines()
+                .filter(line -> line.startsWith("gateway_" + start))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    void awaitMetric(String start, long value) throws Exception {
+        Waiting.until(
+                Running.PATIENCE, () -> metric(start) == value, () -> start + " is " + value + "\n" + running.text());
+    }
+
+    @Override
+    public void close() {
+        running.close();
+    }
+}

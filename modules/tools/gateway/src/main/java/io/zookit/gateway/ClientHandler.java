@@ -1,0 +1,266 @@
+package io.zookit.gateway;
+
+import io.zookit.relay.CloseCause;
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.spi.transport.Connection;
+import io.zookit.spi.transport.PeerFacts;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.WireFormatException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One client connection. Selects an {@link Upstream} from the first bytes, and controls the flow in both directions. */
+final class ClientHandler implements ByteReceiver {
+    private static final int LINGER_MILLIS = 1_000;
+    private static final int FIRST_FRAME_MILLIS = 10_000;
+    private static final int FIRST_FRAME_BYTES_MAX = 4_096;
+    /** Reading pauses above this many buffered bytes in one direction. */
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private static final int FLUSHED_BYTES_MAX = 64 << 10;
+    private static final int LOW_MEMORY_WINDOW_BYTES = 1 << 10;
+
+    private final Gateway gateway;
+    private final Connection connection;
+    private final long openedMillis;
+    private @Nullable Upstream upstream;
+    private @Nullable MemberLink link;
+    private long closedMillis = -1;
+    private long chargedBytes;
+    private boolean paused;
+    private boolean closing;
+    private boolean released;
+
+    ClientHandler(Gateway gateway, Connection connection) {
+        this.gateway = gateway;
+        this.connection = connection;
+        this.openedMillis = gateway.nowMillis();
+    }
+
+    @Override
+    public boolean received(ByteBuffer bytes) {
+        if (upstream == null && !closing && bytes.remaining() >= Integer.BYTES) {
+            begin(bytes);
+        }
+        if (upstream != null) {
+            upstream.fromClient(bytes);
+            updateFlow();
+        }
+        paused = upstream != null && !upstream.acceptsRequests(windowBytes());
+        return !paused;
+    }
+
+    private void begin(ByteBuffer bytes) {
+        String word = StandardCharsets.ISO_8859_1
+                .decode(bytes.slice(bytes.position(), Integer.BYTES))
+                .toString();
+        int length = bytes.getInt(bytes.position());
+        if (word.matches("[a-z]{4}")) {
+            command(word);
+        } else if (length < 0 || length > FIRST_FRAME_BYTES_MAX) {
+            close(CloseCause.PROTOCOL_ERROR, "it sent no connect request; it may use TLS on a plaintext port");
+        } else if (bytes.remaining() >= Integer.BYTES + length) {
+            byte[] payload = new byte[length];
+            bytes.get(bytes.position() + Integer.BYTES, payload);
+            session(payload);
+        }
+    }
+
+    private void command(String word) {
+        // A command cannot carry the client's identity, so it would run with the rights of the gateway.
+        if (word.equals("ruok") || gateway.options().mustForward(connection.peer())) {
+            send(StandardCharsets.US_ASCII.encode(
+                    word.equals("ruok")
+                            ? "imok"
+                            : word + " is not available through this gateway. Send it to a member.\n"));
+            close();
+        } else {
+            proxy(true);
+        }
+    }
+
+    private void session(byte[] connectRequest) {
+        try {
+            // Members trust the identities in such a frame if it comes from this gateway.
+            if (RelayConnect.isPrefix(ConnectRequest.read(JuteReader.of(connectRequest)))) {
+                close(CloseCause.PROTOCOL_ERROR, "gateways cannot be chained");
+            } else if (usesPlainMembers()) {
+                proxy(false);
+            } else {
+                upstream = new RelayedSession(gateway, this, forwardedClient());
+            }
+        } catch (WireFormatException | CertificateEncodingException malformed) {
+            close(CloseCause.PROTOCOL_ERROR, "invalid connect request: " + malformed.getMessage());
+        }
+    }
+
+    private RelayConnect.@Nullable ForwardedClient forwardedClient() throws CertificateEncodingException {
+        PeerFacts peer = connection.peer();
+        if (!gateway.options().mustForward(peer)) {
+            return null;
+        }
+        List<byte[]> chain = new ArrayList<>();
+        for (X509Certificate certificate : peer.certificates()) {
+            chain.add(certificate.getEncoded());
+        }
+        boolean secure = !chain.isEmpty()
+                || gateway.options().config().secureClientPort().orElse(0)
+                        == peer.localAddress().getPort();
+        InetSocketAddress remote = peer.remoteAddress();
+        return new RelayConnect.ForwardedClient(remote.getAddress().getAddress(), remote.getPort(), secure, chain);
+    }
+
+    private boolean usesPlainMembers() {
+        return gateway.options().allowPlainProxy()
+                && gateway.members().serving(false) == 0
+                && gateway.members().serving(true) > 0;
+    }
+
+    private void proxy(boolean command) {
+        upstream = new PlainProxy(gateway, this, command);
+        connect(command ? 0 : gateway.nextNumber(), usesPlainMembers());
+    }
+
+    /** Starts to connect to the best member, or closes the client's connection if there is no candidate. */
+    void connect(int number, boolean plain) {
+        Optional<MemberTable.Member> member = gateway.members().choose(number, plain, gateway.nowMillis());
+        if (closedMillis >= 0) {
+            close();
+        } else if (member.isEmpty()) {
+            close(CloseCause.NO_MEMBER, "no usable member is known");
+        } else if (upstream != null) {
+            link = new MemberLink(member.get(), this, upstream);
+            link.connect(gateway.transport(), gateway.options().memberTls());
+        }
+    }
+
+    /** Returns the latest member connection. Call only after {@link #connect} has started one. */
+    MemberLink link() {
+        return Objects.requireNonNull(link);
+    }
+
+    void send(ByteBuffer bytes) {
+        connection.send(bytes);
+    }
+
+    boolean isOpen() {
+        return !closing;
+    }
+
+    boolean isSlow() {
+        return connection.pendingBytes() > windowBytes();
+    }
+
+    private int windowBytes() {
+        return gateway.isMemoryLow() ? LOW_MEMORY_WINDOW_BYTES : WINDOW_BYTES;
+    }
+
+    @Override
+    public void taken() {
+        updateFlow();
+    }
+
+    /** Updates the memory account, and resumes reading where buffers have drained. */
+    void updateFlow() {
+        charge();
+        gateway.enforceMemoryLimit();
+        if (paused && upstream != null && upstream.acceptsRequests(windowBytes())) {
+            paused = false;
+            connection.resumeReading();
+        }
+        if (link != null && !isSlow()) {
+            link.resumeReading();
+        }
+    }
+
+    void charge() {
+        long held = (upstream == null ? 0 : upstream.heldBytes()) + (link == null ? 0 : link.pendingBytes());
+        long bytes = released ? 0 : held + connection.pendingBytes();
+        gateway.addBytes(bytes - chargedBytes);
+        chargedBytes = bytes;
+    }
+
+    long chargedBytes() {
+        return chargedBytes;
+    }
+
+    void tick(long now) {
+        if (upstream != null) {
+            upstream.tick(now);
+        } else if (now - openedMillis > FIRST_FRAME_MILLIS) {
+            close(CloseCause.PROTOCOL_ERROR, "it sent no connect request in time");
+        }
+        updateFlow();
+    }
+
+    boolean rebalance() {
+        return upstream != null && upstream.rebalance();
+    }
+
+    /** Closes both connections and frees their memory immediately. */
+    void evict() {
+        close("memory_limit", "it holds " + chargedBytes + " bytes, and the buffers are full. Increase the heap");
+        connection.abort();
+        if (link != null) {
+            link.close(false);
+        }
+        released = true;
+        charge();
+    }
+
+    void close(CloseCause cause, String reason) {
+        close(GatewayMetrics.label(cause), reason);
+    }
+
+    /** Like {@link #close()}, for a disconnect that the operator should know about. */
+    void close(String cause, String reason) {
+        if (!closing) {
+            gateway.disconnected(connection.peer(), cause, reason);
+            close();
+        }
+    }
+
+    /** Closes both connections after their pending output. */
+    void close() {
+        closing = true;
+        upstream = null;
+        connection.close();
+        if (link != null) {
+            // Output is not charged once the client is gone, so a large backlog is discarded.
+            link.close(link.pendingBytes() <= FLUSHED_BYTES_MAX);
+        }
+    }
+
+    @Override
+    public void closed() {
+        closedMillis = gateway.nowMillis();
+        if (finish(closedMillis)) {
+            gateway.closed(this);
+        }
+    }
+
+    /**
+     * Releases everything if the client has disconnected, and returns whether it did. Requests that are held back are
+     * sent first, because some clients do not wait for the response to closeSession.
+     */
+    boolean finish(long now) {
+        if (closedMillis < 0
+                || (upstream != null && upstream.hasHeldRequests() && now - closedMillis < LINGER_MILLIS)) {
+            return false;
+        }
+        close();
+        released = true;
+        charge();
+        return true;
+    }
+}

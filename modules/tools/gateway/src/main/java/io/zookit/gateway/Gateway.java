@@ -1,0 +1,153 @@
+package io.zookit.gateway;
+
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.spi.transport.Connection;
+import io.zookit.spi.transport.ConnectionHandler;
+import io.zookit.spi.transport.PeerFacts;
+import io.zookit.spi.transport.Transport;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Accepts clients, and holds what their connections share: the members, the limits and the timers. */
+final class Gateway implements ConnectionHandler {
+    static final int TICK_MILLIS = 25;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+    private static final int STALL_MILLIS = 8 * TICK_MILLIS;
+    private static final int WARNING_INTERVAL_MILLIS = 10_000;
+    /** The number of sessions that are rebalanced after one query of the members. */
+    private static final int REBALANCED_MAX = 200;
+
+    private final GatewayOptions options;
+    private final Transport transport;
+    private final long bytesMax;
+    private final long startNanos = System.nanoTime();
+    private final MemberTable members = new MemberTable();
+    private final GatewayMetrics metrics = new GatewayMetrics();
+    private final Set<ClientHandler> clients = new LinkedHashSet<>();
+    private final Map<String, Long> nextWarningMillis = new HashMap<>();
+    private int nextNumber = new SplittableRandom().nextInt();
+    private long bytes;
+    private long lastTickMillis;
+    private boolean skippedTick;
+
+    /** @param bytesMax the limit on the requests, responses, watches and credentials that all connections hold */
+    Gateway(GatewayOptions options, Transport transport, long bytesMax) {
+        this.options = options;
+        this.transport = transport;
+        this.bytesMax = bytesMax;
+    }
+
+    GatewayOptions options() {
+        return options;
+    }
+
+    Transport transport() {
+        return transport;
+    }
+
+    MemberTable members() {
+        return members;
+    }
+
+    GatewayMetrics metrics() {
+        return metrics;
+    }
+
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    long nowMillis() {
+        return (System.nanoTime() - startNanos) / 1_000_000;
+    }
+
+    /** Returns the number of a new session, which determines its home member. */
+    int nextNumber() {
+        return nextNumber++;
+    }
+
+    @Override
+    public ByteReceiver opened(Connection connection) {
+        ClientHandler client = new ClientHandler(this, connection);
+        clients.add(client);
+        if (clients.size() > options.connectionsMax()) {
+            client.close("connection_limit", "--max-connections is reached");
+        }
+        return client;
+    }
+
+    @Override
+    public void batchEnded() {}
+
+    void closed(ClientHandler client) {
+        clients.remove(client);
+    }
+
+    /** Counts a connection that the gateway closes, and logs a limited number of them. */
+    void disconnected(PeerFacts peer, String cause, String reason) {
+        metrics.disconnected(cause);
+        long now = nowMillis();
+        boolean warn = now >= nextWarningMillis.getOrDefault(cause, 0L);
+        if (warn) {
+            nextWarningMillis.put(cause, now + WARNING_INTERVAL_MILLIS);
+        }
+        LOG.atLevel(warn ? Level.WARN : Level.DEBUG)
+                .log("Closing the connection from {}: {}", peer.remoteAddress(), reason);
+    }
+
+    void addBytes(long change) {
+        bytes += change;
+    }
+
+    /** Returns whether connections should buffer as little as possible. */
+    boolean isMemoryLow() {
+        return bytes > bytesMax / 2;
+    }
+
+    /** Closes the largest connections while the memory limit is exceeded. */
+    void enforceMemoryLimit() {
+        if (bytes > bytesMax) {
+            // Output may have been written since it was charged.
+            clients.forEach(ClientHandler::charge);
+        }
+        while (bytes > bytesMax) {
+            Collections.max(clients, Comparator.comparingLong(ClientHandler::chargedBytes))
+                    .evict();
+        }
+    }
+
+    void tick() {
+        long now = nowMillis();
+        // After a stall of this process, read the heartbeats that have arrived before concluding that a member is
+        // silent.
+        skippedTick = !skippedTick && now - lastTickMillis > STALL_MILLIS;
+        lastTickMillis = now;
+        clients.removeIf(client -> client.finish(now));
+        if (!skippedTick) {
+            clients.forEach(client -> client.tick(now));
+        }
+        long available = members.serving(false) + (options.allowPlainProxy() ? members.serving(true) : 0);
+        metrics.publish(clients.size(), bytes, available, members.all());
+    }
+
+    /** Applies the result of a query, and rebalances. */
+    void update(List<MemberMonitor.Report> reports) {
+        members.update(reports);
+        int moved = 0;
+        for (ClientHandler client : clients) {
+            if (client.rebalance() && ++moved == REBALANCED_MAX) {
+                break;
+            }
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.zookit.gateway;
+
+import io.zookit.client.SecureSockets;
+import io.zookit.config.Config;
+import io.zookit.config.KeyCatalogue;
+import io.zookit.config.NearestName;
+import io.zookit.relay.RelayOptions;
+import io.zookit.spi.transport.PeerFacts;
+import io.zookit.wire.Endpoint;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * The validated command line and configuration file. Immutable.
+ *
+ * @param address the host on which the gateway listens for clients
+ * @param config the settings of the listeners and the plugins
+ * @param memberTls the TLS settings for member connections, or {@code null} for plaintext
+ * @param privateCertificate whether the gateway has a certificate that its clients must not benefit from
+ */
+record GatewayOptions(
+        List<Endpoint> servers,
+        String address,
+        Config config,
+        @Nullable SecureSockets memberTls,
+        boolean privateCertificate,
+        boolean allowPlainProxy,
+        boolean discovery,
+        int connectionsMax,
+        RelayOptions relay) {
+    private static final int PORT_MAX = 65_535;
+    private static final String CLIENT_PREFIX = "zookeeper.";
+    private static final String SECURE = "zookeeper.client.secure";
+    private static final Pattern LISTENER_KEY = Pattern.compile(
+            "secureClientPort|jute.maxbuffer|client\\.(portUnification|certReload)|(ssl|metricsProvider)\\.(?!quorum).+");
+
+    static CommandSpec specification() {
+        CommandSpec spec = CommandSpec.create().name("zkGateway.sh");
+        spec.usageMessage()
+                .sortOptions(false)
+                .description("Keeps clients connected while members restart or fail.", "See docs/operate/gateway.md.");
+        Stream.of(
+                        valued("--servers", "HOST:PORT,...", String.class, "Client addresses of members.")
+                                .required(true),
+                        valued("--port", "PORT", int.class, "Plaintext port (2181; none with secureClientPort)."),
+                        valued("--address", "HOST", String.class, "Address to listen on (127.0.0.1)."),
+                        valued("--metrics-port", "PORT", int.class, "HTTP port for /metrics, /livez and /readyz."),
+                        valued("--config", "FILE", Path.class, "Properties file with TLS and metrics settings."),
+                        valued("--max-connections", "N", int.class, "Limit on client connections (10000)."),
+                        valued(
+                                "--silence-millis",
+                                "N",
+                                int.class,
+                                "Silence after which a member counts as frozen (" + RelayOptions.DEFAULT.silenceMillis()
+                                        + ")."),
+                        OptionSpec.builder("--share-certificate")
+                                .description("Give loopback clients without a certificate that of the gateway."),
+                        OptionSpec.builder("--allow-plain-proxy")
+                                .description(
+                                        "Also use servers without gateway support, which see the gateway's identity."),
+                        OptionSpec.builder("--no-discovery")
+                                .description("Connect sessions only to the listed servers."),
+                        OptionSpec.builder("-h", "--help").usageHelp(true).description("Show this help."))
+                .forEach(option -> spec.addOption(
+                        option.arity(option.paramLabel() == null ? "0" : "1").build()));
+        return spec;
+    }
+
+    private static OptionSpec.Builder valued(String name, String label, Class<?> type, String description) {
+        return OptionSpec.builder(name).paramLabel(label).type(type).description(description);
+    }
+
+    /** @throws IllegalArgumentException if an option or the file is invalid; the message names the cause */
+    static GatewayOptions of(ParseResult parsed) {
+        String servers = parsed.matchedOptionValue("--servers", "");
+        require(!servers.contains("/"), "--servers takes no chroot. Put it into the clients' connect string.");
+        Map<String, String> file = parsed.hasMatchedOption("--config")
+                ? read(parsed.matchedOptionValue("--config", Path.of("")))
+                : Map.of();
+        String secure = file.getOrDefault(SECURE, "false").toLowerCase(Locale.ROOT);
+        require(secure.matches("true|false"), SECURE + ": expected true or false.");
+        boolean tls = secure.equals("true");
+        require(
+                tls || file.keySet().stream().noneMatch(key -> key.startsWith("zookeeper.ssl.")),
+                "The zookeeper.ssl keys need " + SECURE + "=true.");
+        require(
+                file.containsKey("secureClientPort")
+                        || file.containsKey("client.portUnification")
+                        || file.keySet().stream().noneMatch(key -> key.startsWith("ssl.")),
+                "The ssl keys need secureClientPort. The keys for TLS to members start with zookeeper.ssl.");
+        boolean certificate = file.containsKey("zookeeper.ssl.keyStore.location");
+        boolean shared = parsed.hasMatchedOption("--share-certificate");
+        require(certificate || !shared, "--share-certificate needs zookeeper.ssl.keyStore.location.");
+        RelayOptions usual = RelayOptions.DEFAULT;
+        int silenceMillis = number(parsed, "--silence-millis", usual.silenceMillis(), 200, 60_000);
+        return new GatewayOptions(
+                Endpoint.parseAll(servers),
+                parsed.matchedOptionValue("--address", "127.0.0.1"),
+                config(parsed, file),
+                tls ? SecureSockets.of(file) : null,
+                certificate && !shared,
+                parsed.hasMatchedOption("--allow-plain-proxy"),
+                !parsed.hasMatchedOption("--no-discovery"),
+                number(parsed, "--max-connections", 10_000, 1, 1_000_000),
+                new RelayOptions(silenceMillis / 4, silenceMillis, usual.retainedBytesMax()));
+    }
+
+    private static Config config(ParseResult parsed, Map<String, String> file) {
+        // No storage is loaded, but any other choice would require a data directory.
+        Config.Builder config = Config.builder()
+                .set("plugin.storage", "memory")
+                .set("transport.netty.threads", 1)
+                .set("metrics.jmx.enabled", false);
+        file.entrySet().stream()
+                .filter(entry -> !entry.getKey().startsWith(CLIENT_PREFIX))
+                .forEach(entry -> config.set(entry.getKey(), entry.getValue()));
+        if (parsed.hasMatchedOption("--port") || !file.containsKey("secureClientPort")) {
+            config.set("clientPort", number(parsed, "--port", 2181, 0, PORT_MAX));
+        }
+        if (parsed.hasMatchedOption("--metrics-port")) {
+            config.set("metricsProvider.httpPort", number(parsed, "--metrics-port", 0, 1, PORT_MAX));
+        }
+        if (parsed.hasMatchedOption("--metrics-port")
+                || file.keySet().stream().anyMatch(key -> key.matches("metricsProvider.https?Port"))) {
+            config.set("plugin.metrics", "prometheus");
+        }
+        return config.build();
+    }
+
+    private static Map<String, String> read(Path file) {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException("Cannot read " + file + ": " + unreadable, unreadable);
+        }
+        List<String> known = new ArrayList<>(List.of(SECURE));
+        KeyCatalogue.names().stream().filter(LISTENER_KEY.asMatchPredicate()).forEach(key -> {
+            known.add(key);
+            if (key.startsWith("ssl.")) {
+                known.add(CLIENT_PREFIX + key);
+            }
+        });
+        Map<String, String> values = new TreeMap<>();
+        for (String key : properties.stringPropertyNames()) {
+            require(
+                    known.contains(key),
+                    file + ": " + key + " is not a gateway key." + NearestName.question(key, known));
+            values.put(key, properties.getProperty(key, "").strip());
+        }
+        return values;
+    }
+
+    private static int number(ParseResult parsed, String option, int otherwise, int min, int max) {
+        int value = parsed.matchedOptionValue(option, otherwise);
+        require(value >= min && value <= max, option + ": expected a number from " + min + " to " + max + ".");
+        return value;
+    }
+
+    private static void require(boolean valid, String message) {
+        if (!valid) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    /** Returns whether members must be told who a client is, because the gateway's own identity would differ from it. */
+    boolean mustForward(PeerFacts client) {
+        return privateCertificate
+                || !client.certificates().isEmpty()
+                || !client.remoteAddress().getAddress().isLoopbackAddress();
+    }
+}

@@ -1,0 +1,117 @@
+package io.zookit.gateway;
+
+import io.zookit.client.SecureSockets;
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.spi.transport.Connection;
+import io.zookit.spi.transport.Transport;
+import io.zookit.wire.Endpoint;
+import java.nio.ByteBuffer;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One connection to a member, from the attempt on. After {@link #close}, it makes no further callbacks. */
+final class MemberLink implements ByteReceiver {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberLink.class);
+
+    private final MemberTable.Member member;
+    private final ClientHandler client;
+    private @Nullable Upstream upstream;
+    private @Nullable Connection connection;
+    private boolean paused;
+
+    MemberLink(MemberTable.Member member, ClientHandler client, Upstream upstream) {
+        this.member = member;
+        this.client = client;
+        this.upstream = upstream;
+        member.addConnections(1);
+    }
+
+    void connect(Transport transport, @Nullable SecureSockets tls) {
+        Endpoint endpoint = member.report().endpoint();
+        SSLEngine engine = tls == null ? null : tls.engine(endpoint.host(), endpoint.port());
+        transport.connect(member.report().address(), engine, this::opened, failure -> {
+            LOG.debug("Cannot connect to {}: {}", endpoint, failure.toString());
+            closed();
+        });
+    }
+
+    private ByteReceiver opened(Connection opened) {
+        if (upstream == null) {
+            opened.abort();
+        } else {
+            connection = opened;
+            upstream.memberConnected();
+            client.updateFlow();
+        }
+        return this;
+    }
+
+    MemberTable.Member member() {
+        return member;
+    }
+
+    boolean isOpen() {
+        return upstream != null && connection != null;
+    }
+
+    void send(ByteBuffer bytes) {
+        if (connection != null) {
+            connection.send(bytes);
+        }
+    }
+
+    long pendingBytes() {
+        return connection == null ? 0 : connection.pendingBytes();
+    }
+
+    @Override
+    public boolean received(ByteBuffer bytes) {
+        if (upstream != null) {
+            upstream.fromMember(bytes);
+            client.updateFlow();
+        }
+        if (upstream != null && client.isSlow()) {
+            paused = true;
+            upstream.memberReadPaused(true);
+        }
+        return !paused;
+    }
+
+    void resumeReading() {
+        if (paused && upstream != null && connection != null) {
+            paused = false;
+            upstream.memberReadPaused(false);
+            connection.resumeReading();
+        }
+    }
+
+    @Override
+    public void taken() {
+        client.updateFlow();
+    }
+
+    @Override
+    public void closed() {
+        Upstream listener = upstream;
+        if (listener != null) {
+            resumeReading();
+            close(false);
+            listener.memberClosed();
+        }
+    }
+
+    /** @param flush whether pending output is still written */
+    void close(boolean flush) {
+        if (upstream != null) {
+            upstream = null;
+            member.addConnections(-1);
+        }
+        if (connection != null && flush) {
+            connection.close();
+        } else if (connection != null) {
+            connection.abort();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.zookit.gateway;
+
+import io.zookit.kernel.NamedThreads;
+import io.zookit.status.EnsembleConfig;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.MemberState;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MembershipLookup;
+import io.zookit.status.SocketNetwork;
+import io.zookit.status.StatusCollector;
+import io.zookit.wire.Endpoint;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/** Queries the members periodically and resolves their names. It blocks, so it runs on a thread of its own. */
+final class MemberMonitor {
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int INTERVAL_MILLIS = 5_000;
+    private static final int OUTAGE_INTERVAL_MILLIS = 1_000;
+
+    /**
+     * The state of one member.
+     *
+     * @param name identifies the member across queries
+     * @param serving whether it accepts sessions
+     * @param plain whether it is known to lack gateway support
+     * @param text the state for log messages
+     */
+    record Report(
+            String name, Endpoint endpoint, InetSocketAddress address, boolean serving, boolean plain, String text) {}
+
+    private final GatewayOptions options;
+    private final Consumer<List<Report>> listener;
+    private final StatusCollector collector;
+    private boolean outage;
+
+    MemberMonitor(GatewayOptions options, Consumer<List<Report>> listener) {
+        this.options = options;
+        this.listener = listener;
+        this.collector = new StatusCollector(
+                new SocketNetwork(options.memberTls(), TIMEOUT_MILLIS),
+                MembershipLookup.NONE,
+                new NamedThreads("gateway", "probe"),
+                System::currentTimeMillis);
+    }
+
+    /** Repeats the query until the thread is interrupted. */
+    void run() throws InterruptedException {
+        while (true) {
+            Thread.sleep(outage ? OUTAGE_INTERVAL_MILLIS : INTERVAL_MILLIS);
+            try {
+                query();
+            } catch (RuntimeException failure) {
+                LoggerFactory.getLogger(MemberMonitor.class)
+                        .warn("Cannot query the members; using their last known state", failure);
+            }
+        }
+    }
+
+    void query() throws InterruptedException {
+        EnsembleStatus status = collector.collect(options.servers());
+        EnsembleConfig config = status.config();
+        List<Report> reports = new ArrayList<>();
+        for (EnsembleStatus.Member member : status.members()) {
+            Endpoint endpoint = member.address();
+            boolean removed =
+                    config != null && member.id() != null && !config.servers().containsKey(member.id());
+            if (endpoint != null
+                    && !removed
+                    && (options.discovery() || options.servers().contains(endpoint))) {
+                reports.add(report(member, endpoint));
+            }
+        }
+        outage = reports.stream().noneMatch(Report::serving);
+        listener.accept(reports);
+    }
+
+    private Report report(EnsembleStatus.Member member, Endpoint endpoint) {
+        boolean serving = member.state() == MemberState.SERVING && !member.draining();
+        boolean plain = serving && member.report().text(MemberStatus.Field.RELAY) == null;
+        String text = (member.draining() ? "draining" : member.state().text())
+                + (member.detail() == null ? "" : " (" + member.detail() + ")");
+        if (plain) {
+            text += " without gateway support"
+                    + (options.allowPlainProxy() ? "" : "; using it requires --allow-plain-proxy");
+        }
+        return new Report(
+                member.name(), endpoint, new InetSocketAddress(endpoint.host(), endpoint.port()), serving, plain, text);
+    }
+}

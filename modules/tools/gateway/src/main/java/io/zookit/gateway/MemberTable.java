@@ -1,0 +1,102 @@
+package io.zookit.gateway;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The known members, and the choice of one for a connection. A connection's number determines its home member. */
+final class MemberTable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberTable.class);
+    private static final int FAILED_MILLIS = 1_000;
+    /** An attempt at a frozen member costs a timeout, so members that refuse quickly are retried first. */
+    private static final int UNRESPONSIVE_MILLIS = 4_000;
+
+    /** One member. */
+    static final class Member {
+        private MemberMonitor.Report report;
+        private int goodReports;
+        private long avoidUntilMillis = Long.MIN_VALUE;
+        private int connections;
+
+        private Member(MemberMonitor.Report report) {
+            this.report = report;
+        }
+
+        MemberMonitor.Report report() {
+            return report;
+        }
+
+        int connections() {
+            return connections;
+        }
+
+        void addConnections(int count) {
+            connections += count;
+        }
+
+        /** Makes this member the last choice for a while. */
+        void failed(boolean unresponsive, long now) {
+            goodReports = 0;
+            avoidUntilMillis = now + (unresponsive ? UNRESPONSIVE_MILLIS : FAILED_MILLIS);
+        }
+    }
+
+    private List<Member> members = List.of();
+
+    List<Member> all() {
+        return members;
+    }
+
+    void update(List<MemberMonitor.Report> reports) {
+        Map<String, Member> known = new HashMap<>();
+        members.forEach(member -> known.put(member.report.name(), member));
+        Map<String, Member> current = new TreeMap<>();
+        for (MemberMonitor.Report report : reports) {
+            Member before = known.get(report.name());
+            if (before == null || !before.report.text().equals(report.text())) {
+                LOG.info("Member {} is {}", report.endpoint(), report.text());
+            }
+            Member member = before == null ? new Member(report) : before;
+            member.report = report;
+            member.goodReports = report.serving() && !report.plain() ? member.goodReports + 1 : 0;
+            current.put(report.name(), member);
+        }
+        members = List.copyOf(current.values());
+    }
+
+    /** Returns the number of serving members that lack gateway support, or of those that have it. */
+    long serving(boolean plain) {
+        return members.stream()
+                .filter(member -> member.report.serving() && member.report.plain() == plain)
+                .count();
+    }
+
+    /** Returns the best member of one kind. Members that did not serve remain candidates, because a report may be outdated. */
+    Optional<Member> choose(int number, boolean plain, long now) {
+        return members.stream()
+                .filter(member -> member.report.plain() == plain
+                        && !member.report.address().isUnresolved())
+                .min(Comparator.<Member>comparingLong(member -> Math.max(now, member.avoidUntilMillis))
+                        .thenComparing(member -> !member.report.serving())
+                        .thenComparing(member -> member != home(number))
+                        .thenComparingInt(Member::connections)
+                        // Spread the sessions of many small gateways.
+                        .thenComparingInt(member ->
+                                Math.floorMod(members.indexOf(member) + number / members.size(), members.size())));
+    }
+
+    /** Returns whether a session should leave a working member, because that member was removed or the session's home is back. */
+    boolean shouldLeave(int number, Member current) {
+        return serving(false) > 0
+                && (!members.contains(current) || (current != home(number) && home(number).goodReports >= 2));
+    }
+
+    private Member home(int number) {
+        return members.get(Math.floorMod(number, members.size()));
+    }
+}

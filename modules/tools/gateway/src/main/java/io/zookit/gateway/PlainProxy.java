@@ -1,0 +1,65 @@
+package io.zookit.gateway;
+
+import io.zookit.relay.CloseCause;
+import java.nio.ByteBuffer;
+
+/** Passes bytes through unchanged, for a four-letter command or for a session on a server without gateway support. */
+final class PlainProxy implements Upstream {
+    private static final int RESPONSE_TIMEOUT_MILLIS = 10_000;
+
+    private final Gateway gateway;
+    private final ClientHandler client;
+    private final boolean command;
+    private final long startMillis;
+    private boolean sent;
+    private boolean responded;
+
+    PlainProxy(Gateway gateway, ClientHandler client, boolean command) {
+        this.gateway = gateway;
+        this.client = client;
+        this.command = command;
+        this.startMillis = gateway.nowMillis();
+    }
+
+    @Override
+    public void fromClient(ByteBuffer bytes) {
+        if (client.link().isOpen()) {
+            client.link().send(bytes);
+            bytes.position(bytes.limit());
+            sent = true;
+        }
+    }
+
+    @Override
+    public void fromMember(ByteBuffer bytes) {
+        client.send(bytes);
+        bytes.position(bytes.limit());
+        responded = true;
+    }
+
+    @Override
+    public boolean acceptsRequests(long bytesMax) {
+        // Pausing after a command keeps the connection open if the client shuts down its output.
+        return client.link().isOpen() && !(command && sent) && client.link().pendingBytes() <= bytesMax;
+    }
+
+    @Override
+    public void memberConnected() {}
+
+    @Override
+    public void memberClosed() {
+        if (responded || command) {
+            client.close();
+        } else {
+            client.link().member().failed(false, gateway.nowMillis());
+            client.close(CloseCause.NO_MEMBER, client.link().member().report().endpoint() + " did not respond");
+        }
+    }
+
+    @Override
+    public void tick(long now) {
+        if (!responded && now - startMillis > RESPONSE_TIMEOUT_MILLIS) {
+            memberClosed();
+        }
+    }
+}
