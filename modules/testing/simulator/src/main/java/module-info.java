@@ -3,6 +3,7 @@ module io.zookit.simulator {
     requires transitive io.zookit.model;
     requires io.zookit.client;
     requires io.zookit.recipes;
+    requires io.zookit.relay;
     requires io.zookit.wire;
     requires io.zookit.tree;
     requires io.zookit.session;

@@ -29,6 +29,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     private ByteBuffer received = ByteBuffer.allocate(0);
     private @Nullable ByteReceiver receiver;
     private boolean reads = true;
+    private boolean raw;
     private boolean closing;
     private boolean closed;
     /**
@@ -51,6 +52,11 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         this.peer = new PeerFacts(Access.address(client), SERVER, List.of());
     }
 
+    /** Returns whether a client expects bytes instead of decoded frames. */
+    static boolean decodesResponses(int client) {
+        return client == FollowingClient.NUMBER || KeeperScenario.hasClient(client);
+    }
+
     void open() {
         process.enter(() -> receiver = handler.opened(this));
     }
@@ -59,7 +65,8 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     public void received(ClientFrame frame) {
         process.enter(() -> {
             if (!closing) {
-                byte[] bytes = codec.request(frame);
+                raw |= frame instanceof ClientFrame.Raw;
+byte[] bytes = codec.request(frame);
                 received = ByteBuffer.allocate(received.remaining() + bytes.length)
                         .put(received)
                         .put(bytes)
@@ -110,7 +117,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         if (closing) {
             return;
         }
-        if (client == FollowingClient.NUMBER || KeeperScenario.hasClient(client)) {
+        if (raw || decodesResponses(client)) {
             byte[] copy = new byte[bytes.remaining()];
             bytes.duplicate().get(copy);
             line.send(false, new ClientFrame.Raw(copy));

@@ -228,12 +228,11 @@ final class ClientProcess implements ClientEnvironment {
             post(chance.between(1_000, RECONNECT_MICROS_MAX), this::connect);
             return;
         }
-        Socket opened = new Socket(world.network.connect(machine, server.machine()));
-        socket = opened;
-        opened.connection.setDialerEndpoint(opened);
         // Use the client number for which the simulated servers send raw protocol bytes, because the production client
         // decodes those bytes itself.
-        process.enter(() -> process.replica().accept(FollowingClient.NUMBER, opened.connection));
+        Socket opened = new Socket(world.gateways.connect(world, machine, FollowingClient.NUMBER, server, process));
+        socket = opened;
+        opened.connection.setDialerEndpoint(opened);
         session.connected(nowMillis());
         post(timeoutMillis * 1_000L / 2, () -> {
             if (socket == opened && !opened.responded && session.state() == SessionState.CONNECTING) {

@@ -167,11 +167,10 @@ final class FollowingClient {
         if (process == null || world.network.isBlocked(machine, server.machine())) {
             return;
         }
-        Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
+        Connection<ClientFrame> connection = world.gateways.connect(world, machine, NUMBER, server, process);
         Line opened = new Line(connection);
         line = opened;
         connection.setDialerEndpoint(opened);
-        process.enter(() -> process.replica().accept(NUMBER, connection));
         client.connected(now());
     }
 

@@ -11,6 +11,7 @@ import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
@@ -97,10 +98,9 @@ final class KeeperClient {
         SimulatedServer server = chance.of(world.servers);
         ServerProcess process = server.process();
         if (process != null && !retired && !world.network.isBlocked(machine, server.machine())) {
-            Line opened = new Line(world.network.connect(machine, server.machine()));
+            Line opened = new Line(world.gateways.connect(world, machine, number, server, process));
             line = opened;
             opened.connection.setDialerEndpoint(opened);
-            process.enter(() -> process.replica().accept(number, opened.connection));
             opened.connection.send(true, new ClientFrame.Connect(sessionId, lastZxid, TIMEOUT_MILLIS));
         }
     }
@@ -111,6 +111,10 @@ final class KeeperClient {
             current.connection.close(true);
             current.closed();
         }
+    }
+
+    private int cxid(int xid) {
+        return GatewayScenario.isPartOf(world.options) ? RelayConnect.cxid(xid) : xid;
     }
 
     /** One connection. */
@@ -142,7 +146,7 @@ final class KeeperClient {
         private void send(KeeperRequest request) {
             outstanding.addLast(new Outstanding(++lastXid, request));
             if (request.isWrite()) {
-                checker.sent(sessionId, lastXid, identity, request);
+                checker.sent(sessionId, cxid(lastXid), identity, request);
             }
             JuteWriter frame = new JuteWriter(128);
             int start = frame.beginFrame();
@@ -207,9 +211,9 @@ final class KeeperClient {
             }
             lastZxid = zxid;
             if (responses != null) {
-                responses.responded(first.request(), xid, zxid, error, body);
+                responses.responded(first.request(), cxid(xid), zxid, error, body);
             } else if (error == 0) {
-                responses = new ResponseChecker(checker, sessionId, identity);
+                responses = new ResponseChecker(checker, sessionId, identity, GatewayScenario.isPartOf(world.options));
             } else {
                 world.trace(number, "keeper flags withheld", error, 0);
             }

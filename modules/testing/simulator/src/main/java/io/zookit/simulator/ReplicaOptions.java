@@ -32,6 +32,11 @@ final class ReplicaOptions {
 
     private ReplicaOptions() {}
 
+    /** Moves need more history. Its size varies from 2 to 128 KB, so that some runs exhaust it. */
+    private static int changesBytes(SimulationOptions options) {
+        return GatewayScenario.isPartOf(options) ? 2_048 << (int) (options.seed() % 7) : CHANGES_BYTES_MAX;
+    }
+
     static PipelineOptions of(SimulationOptions options) {
         return new PipelineOptions(
                 REQUESTS,
@@ -47,7 +52,7 @@ final class ReplicaOptions {
                 0,
                 SnapshotPolicy.byTransactions(options.snapshotTransactions()),
                 RetentionPolicy.ofCount(SNAPSHOTS_RETAINED),
-                CHANGES_BYTES_MAX,
+changesBytes(options),
                 false,
                 true,
                 true,

@@ -217,11 +217,10 @@ final class SimulatedClient {
             if (process == null || line != null || world.network.isBlocked(machine, server.machine())) {
                 return;
             }
-            Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
+            Connection<ClientFrame> connection = world.gateways.connect(world, machine, number, server, process);
             Line opened = new Line(connection, server.id());
             line = opened;
             connection.setDialerEndpoint(opened);
-            process.enter(() -> process.replica().accept(number, connection));
             connection.send(true, session.connectRequest(lastZxid));
         });
     }

@@ -21,6 +21,7 @@ final class World {
     final RandomStream chance;
     final Network network;
     final Trace trace;
+    final GatewayScenario gateways = new GatewayScenario();
     final List<SimulatedServer> servers = new ArrayList<>();
     /** Whether the fault phase has ended. */
     boolean healed;

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Checks the responses and watch events of one connection against the model (invariant I30). A response must match the
@@ -30,10 +32,15 @@ public final class ResponseChecker {
 
     private final Map<String, String> childWatches = new HashMap<>();
     private final List<Change> events = new ArrayList<>();
+    private final boolean relayed;
+    /** The paths of watches that ended without an event for lack of permission. A move restores them, so their events are not checked. */
+    private final Set<String> uncertain = new HashSet<>();
+
     private long lastZxid;
 
     /** Creates the checker for a connection that has received the feature flags. */
-    public ResponseChecker(KeeperChecker model, long sessionId, Id identity) {
+    public ResponseChecker(KeeperChecker model, long sessionId, Id identity, boolean relayed) {
+this.relayed = relayed;
         this.model = model;
         this.sessionId = sessionId;
         this.identity = identity;
@@ -56,7 +63,7 @@ public final class ResponseChecker {
     /** Checks the response to the oldest outstanding request. */
     public void responded(KeeperRequest request, int xid, long zxid, int error, JuteReader body) {
         expect(Math.max(lastZxid, zxid), zxid, "zxid", request);
-        expect(fireWatches(zxid), events, "events before the response", request);
+        expect(certain(fireWatches(zxid)), certain(events), "events before the response", request);
         events.clear();
         lastZxid = zxid;
         ReadModel reads = new ReadModel(model.at(zxid), identity);
@@ -76,6 +83,10 @@ public final class ResponseChecker {
             checkRead(reads, request, false, error, body);
         }
         expect(0, body.remaining(), "number of trailing bytes", request);
+    }
+
+    private List<Change> certain(List<Change> all) {
+        return all.stream().filter(event -> !uncertain.contains(event.path())).toList();
     }
 
     private void checkRead(ReadModel reads, KeeperRequest request, boolean isPart, int error, JuteReader body) {
@@ -111,7 +122,9 @@ public final class ResponseChecker {
                 if (origin != null && trigger.node().allows(identity, Permissions.READ)) {
                     expected.add(trigger.event());
                     model.covered(origin + " WATCH_FIRED");
-                }
+                } else if (origin != null && relayed) {
+uncertain.add(path);
+}
             }
         }
         return expected;

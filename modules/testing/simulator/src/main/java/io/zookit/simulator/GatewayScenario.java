@@ -1,0 +1,45 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.check.Violation;
+import io.zookit.simulator.world.Connection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Connects clients through a {@link SimulatedGateway} in a range of seeds, and checks that no gateway takes a session back (invariant I33). */
+final class GatewayScenario {
+    static final long FIRST_SEED = 400_000_000;
+    static final long SEEDS = 100_000_000;
+
+    private final Map<Long, Long> latestOpenedMicros = new HashMap<>();
+    private int connections;
+
+    static boolean isPartOf(SimulationOptions options) {
+        return options.seed() >= FIRST_SEED && options.seed() < FIRST_SEED + SEEDS;
+    }
+
+    /** Opens a client's connection: to its gateway if the run has gateways, and otherwise to the given server. */
+    Connection<ClientFrame> connect(World world, int machine, int client, SimulatedServer server, ServerProcess process) {
+        if (isPartOf(world.options)) {
+            Connection<ClientFrame> local = world.network.connect(machine, machine);
+            local.setAcceptorEndpoint(new SimulatedGateway(world, world.chance.named("gateway " + connections++), machine, client, local));
+            return local;
+        }
+        Connection<ClientFrame> direct = world.network.connect(machine, server.machine());
+        process.enter(() -> process.replica().accept(client, direct));
+        return direct;
+    }
+
+    /** Records that a member has accepted a session for a client connection that was opened at the given time. */
+    void accepted(long sessionId, long openedMicros) {
+        latestOpenedMicros.merge(sessionId, openedMicros, Math::max);
+    }
+
+    /** Returns whether the client has reconnected successfully after a connection was accepted at the given time. */
+    boolean isSuperseded(long sessionId, long acceptedMicros) {
+        return latestOpenedMicros.getOrDefault(sessionId, 0L) > acceptedMicros;
+    }
+
+    static Violation violation(int client, String what) {
+        return new Violation("I33", "the gateway of client " + client + " " + what);
+    }
+}

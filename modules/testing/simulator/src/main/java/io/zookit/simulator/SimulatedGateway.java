@@ -1,0 +1,198 @@
+package io.zookit.simulator;
+
+import io.zookit.relay.CloseCause;
+import io.zookit.relay.MoveCause;
+import io.zookit.relay.RelayEffects;
+import io.zookit.relay.RelayOptions;
+import io.zookit.relay.SessionRelay;
+import io.zookit.simulator.world.Connection;
+import io.zookit.simulator.world.Endpoint;
+import io.zookit.simulator.world.RandomStream;
+import io.zookit.wire.Xid;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the production {@link SessionRelay} for one client connection, on the client's machine. While faults are injected, it also starts planned
+ * moves, and breaks the member connection between any two frames.
+ */
+final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
+    private static final RelayOptions OPTIONS = new RelayOptions(100, 300, 1 << 20);
+    private static final int BREAK_PERCENT = 3;
+    private static final int BREAK_AFTER_EVENT_PERCENT = 15;
+
+    private final World world;
+    private final RandomStream chance;
+    private final int machine;
+    private final int number;
+    private final Connection<ClientFrame> client;
+    private final ClientCodec codec = new ClientCodec();
+    private final SessionRelay relay = new SessionRelay(OPTIONS, this, null);
+    private final long openedMicros;
+    private long acceptedMicros = Long.MAX_VALUE;
+    private long nextTickMillis = Long.MAX_VALUE;
+    private @Nullable MemberLink member;
+    private boolean superseded;
+    private boolean closed;
+
+    SimulatedGateway(World world, RandomStream chance, int machine, int number, Connection<ClientFrame> client) {
+        this.world = world;
+        this.chance = chance;
+        this.machine = machine;
+        this.number = number;
+        this.client = client;
+        openedMicros = world.agenda.nowMicros();
+    }
+
+    @Override
+    public void received(ClientFrame frame) {
+        takeFrames(ByteBuffer.wrap(codec.request(frame)), each -> relay.clientFrame(each, now()));
+        scheduleTick();
+    }
+
+    @Override
+    public void closed() {
+        closed = true;
+        disconnect(MoveCause.REQUESTED);
+    }
+
+    @Override
+    public void sendToClient(byte[] frame) {
+        if (relay.sessionId() != 0 && !relay.isServing()) {
+            world.trace(100 + number, isEvent(frame) ? "gateway replays event" : "gateway replays write", 0, 0);
+        }
+        if (ClientLink.decodesResponses(number)) {
+            client.send(false, new ClientFrame.Raw(frame));
+        } else {
+            codec.replies(ByteBuffer.wrap(frame), decoded -> client.send(false, decoded));
+        }
+    }
+
+    @Override
+    public void sendToMember(byte[] frame) {
+        if (member != null) {
+            member.connection.send(true, new ClientFrame.Raw(frame));
+        }
+    }
+
+    @Override
+    public void connect() {
+        SimulatedServer server = chance.of(world.servers);
+        MemberLink link = new MemberLink(world.network.connect(machine, server.machine()));
+        member = link;
+        link.connection.setDialerEndpoint(link);
+        superseded = world.gateways.isSuperseded(relay.sessionId(), acceptedMicros);
+        world.trace(100 + number, "gateway connects", server.id(), relay.sessionId());
+        world.agenda.in(world.network.latencyMicros(machine, server.machine()), () -> {
+            ServerProcess process = server.process();
+            if (process == null) {
+                link.closed();
+            } else if (member == link && !world.network.isBlocked(machine, server.machine())) {
+                process.enter(() -> process.replica().accept(number, link.connection));
+                relay.memberConnected(now());
+                scheduleTick();
+            }
+        });
+    }
+
+    @Override
+    public void disconnect(MoveCause cause) {
+        if (member != null && cause != MoveCause.REQUESTED && !world.healed && chance.coin()) {
+            member.connection.abandon();
+        } else if (member != null) {
+            member.connection.close(true);
+        }
+        member = null;
+    }
+
+    @Override
+    public void moved(MoveCause cause, long pauseMillis) {
+        world.trace(100 + number, "gateway moved " + cause, relay.sessionId(), pauseMillis);
+        // An Apache leader does not log reconnects.
+        if (superseded && !world.deployment.isMixed()) {
+            throw GatewayScenario.violation(number, "has taken the session back from a later connection");
+        }
+    }
+
+    @Override
+    public void close(CloseCause cause) {
+        world.trace(100 + number, "gateway closed " + cause, relay.sessionId(), 0);
+        if (cause == CloseCause.PROTOCOL_ERROR) {
+            throw GatewayScenario.violation(number, "has received an " + relay.closeDetail());
+        }
+        client.close(false);
+        closed();
+    }
+
+    private void scheduleTick() {
+        long next = relay.deadlineMillis();
+        if (next < nextTickMillis) {
+            nextTickMillis = next;
+            world.agenda.in(Math.max(0, next * 1_000 - world.agenda.nowMicros()), () -> {
+                if (nextTickMillis == next && !closed) {
+                    nextTickMillis = Long.MAX_VALUE;
+                    relay.tick(now());
+                    scheduleTick();
+                }
+            });
+        }
+    }
+
+    private long now() {
+        return world.agenda.nowMicros() / 1_000;
+    }
+
+    private static boolean isEvent(byte[] frame) {
+        return ByteBuffer.wrap(frame).getInt(Integer.BYTES) == Xid.NOTIFICATION;
+    }
+
+    private static void takeFrames(ByteBuffer bytes, Consumer<byte[]> consumer) {
+        while (bytes.remaining() >= Integer.BYTES && bytes.remaining() - Integer.BYTES >= bytes.getInt(bytes.position())) {
+            byte[] frame = new byte[Integer.BYTES + bytes.getInt(bytes.position())];
+            bytes.get(frame);
+            consumer.accept(frame);
+        }
+    }
+
+    private final class MemberLink implements Endpoint<ClientFrame> {
+        private final Connection<ClientFrame> connection;
+        private ByteBuffer input = ByteBuffer.allocate(0);
+
+        MemberLink(Connection<ClientFrame> connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void received(ClientFrame frame) {
+            byte[] bytes = ((ClientFrame.Raw) frame).bytes();
+            input = ByteBuffer.allocate(input.remaining() + bytes.length).put(input).put(bytes).flip();
+            takeFrames(input, this::pass);
+            scheduleTick();
+        }
+
+        private void pass(byte[] frame) {
+            if (member != this) {
+                return;
+            }
+            relay.memberFrame(frame, now());
+            if (relay.sessionId() != 0 && acceptedMicros == Long.MAX_VALUE) {
+                acceptedMicros = world.agenda.nowMicros();
+                world.gateways.accepted(relay.sessionId(), openedMicros);
+            }
+            if (!world.healed && chance.percent(isEvent(frame) ? BREAK_AFTER_EVENT_PERCENT : BREAK_PERCENT)) {
+                closed();
+            } else if (!world.healed && chance.percent(1)) {
+                relay.move(now());
+            }
+        }
+
+        @Override
+        public void closed() {
+            if (member == this) {
+                relay.memberClosed(now());
+                scheduleTick();
+            }
+        }
+    }
+}

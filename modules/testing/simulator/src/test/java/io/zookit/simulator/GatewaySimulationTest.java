@@ -1,0 +1,27 @@
+package io.zookit.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Runs seeds whose clients connect through gateways, and verifies that sessions move instead of merely being disconnected. */
+class GatewaySimulationTest {
+    private static final int STEPS = 8_000;
+    private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");
+    private static final int SEEDS = SOAK ? 600 : 24;
+
+    @Test
+    void movesKeepAllGuaranteesUnderFaults() {
+        long first = GatewayScenario.FIRST_SEED + (SOAK ? System.currentTimeMillis() % (GatewayScenario.SEEDS - SEEDS) : 0);
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            Simulation.run(SimulationOptions.of(seed, STEPS)).counts().forEach((event, count) -> counts.merge(event, count, Long::sum));
+        }
+        for (String event : List.of("moved CONNECTION_LOST", "moved REQUESTED", "replays event", "replays write")) {
+            assertTrue(counts.getOrDefault("gateway " + event, 0L) >= SEEDS, () -> event + " is too rare: " + counts);
+        }
+    }
+}
