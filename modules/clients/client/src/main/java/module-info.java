@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // Some modules named here may be compiled after this one.
 module io.zookit.client {
     requires transitive io.zookit.model;
+    requires io.zookit.relay;
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;

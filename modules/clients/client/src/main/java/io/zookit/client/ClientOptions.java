@@ -30,6 +30,12 @@ public record ClientOptions(
      */
     public static final String ADMINISTRATIVE = "zookit.client.administrative";
 
+    /**
+     * The property that, if {@code true}, moves the session to another Zookit member when its member fails or leaves. Requests in flight then
+     * execute exactly once, no watch event is lost, and the session stays connected. If a move is impossible, the client reconnects as usual.
+     */
+    public static final String MOVE_SESSION = "zookit.client.moveSession";
+
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Creates options without a listener for connection failures. */

@@ -7,6 +7,9 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.RelayConnect;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -76,7 +79,7 @@ final class ClientSession {
         this.readOnlyAccepted = options.readOnly();
         this.servers = servers;
         this.sessionCredentials =
-                new SessionCredentials(Boolean.parseBoolean(options.properties().get(ClientOptions.ADMINISTRATIVE)));
+                new SessionCredentials(options);
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
         this.stateHolder = new SessionStateHolder(callbacks, options.stateListener());
@@ -197,9 +200,20 @@ final class ClientSession {
         heartbeats.restart();
         frames.out().clear();
         sessionCredentials.plain(keeper.beginHandshake());
-        sessionCredentials.write(frames.out(), position.seen(), wantedTimeout, readOnlyAccepted);
+        int frame = out().beginFrame();
+connectRequest().writePayload(out());
+out().endFrame(frame);
         connectSentAt = now;
     }
+
+ConnectRequest connectRequest() {
+return sessionCredentials.request(position.seen(), wantedTimeout, readOnlyAccepted);
+}
+
+/** Returns whether a frame responds to the connect request and starts the protocol for moving the session. */
+boolean startsRelay(ByteBuffer frame) {
+return link == Link.HANDSHAKING && (new JuteReader(frame.duplicate()).readInt() & connectRequest().protocolVersion() & RelayConnect.ABILITY) != 0;
+}
 
     /** Returns whether the handshake and authentication are complete. */
     boolean isServed() {

@@ -3,9 +3,10 @@ package io.zookit.client;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.RelayConnect;
 
-/** Holds the session id and password. This class also writes the connect request and reads the connect response. */
+/** Holds the session id and password. This class also creates the connect request and reads the connect response. */
 final class SessionCredentials {
     private static final int PASSWORD_BYTES = 16;
 
@@ -27,9 +28,10 @@ final class SessionCredentials {
     /** Whether the current connection uses protocol version 0. */
     private boolean plain;
 
-    /** @param administrative see {@link ClientOptions#ADMINISTRATIVE} */
-    SessionCredentials(boolean administrative) {
-        protocolVersion = ChangesRequest.ABILITY | (administrative ? ControlRequest.ADMINISTRATIVE : 0);
+    SessionCredentials(ClientOptions options) {
+boolean administrative = Boolean.parseBoolean(options.properties().get(ClientOptions.ADMINISTRATIVE));
+boolean moves = Boolean.parseBoolean(options.properties().get(ClientOptions.MOVE_SESSION));
+        protocolVersion = ChangesRequest.ABILITY | (administrative ? ControlRequest.ADMINISTRATIVE : 0) | (moves ? RelayConnect.ABILITY : 0);
     }
 
     /** Returns 0 before the session is established. */
@@ -56,16 +58,9 @@ final class SessionCredentials {
         plain = next;
     }
 
-    /** Writes a connect request that creates or resumes the session. */
-    void write(JuteWriter out, long lastZxid, int timeout, boolean readOnlyAccepted) {
-        int frame = out.beginFrame();
-        out.writeInt(plain ? 0 : protocolVersion);
-        out.writeLong(lastZxid);
-        out.writeInt(timeout);
-        out.writeLong(knownToAll ? id : 0);
-        out.writeBuffer(knownToAll ? password : new byte[PASSWORD_BYTES]);
-        out.writeBoolean(readOnlyAccepted);
-        out.endFrame(frame);
+    /** Returns a connect request that creates or resumes the session. */
+    ConnectRequest request(long lastZxid, int timeout, boolean readOnlyAccepted) {
+return new ConnectRequest(plain ? 0 : protocolVersion, lastZxid, timeout, knownToAll ? id : 0, knownToAll ? password : new byte[PASSWORD_BYTES], readOnlyAccepted, true);
     }
 
     /**

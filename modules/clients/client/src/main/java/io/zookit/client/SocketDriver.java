@@ -5,6 +5,7 @@ import io.zookit.client.security.ClientSecurity;
 import io.zookit.client.security.Login;
 import io.zookit.client.security.Wire;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
 import io.zookit.wire.WireFormatException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -49,6 +50,9 @@ final class SocketDriver implements Runnable {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awake = new AtomicBoolean();
     private volatile boolean over;
+
+    /** Present while the session's connection can outlive the socket. It then decides when to connect. */
+    private @Nullable SessionMover mover;
 
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
@@ -155,6 +159,10 @@ final class SocketDriver implements Runnable {
         if (callbacks.isBehind()) {
             session.readingSuspended(now);
         }
+if (mover != null) {
+mover.relay().memberReadPaused(paused || callbacks.isBehind(), now);
+mover.relay().tick(now);
+}
         String gone = session.tick(now);
         if (gone != null) {
             close(gone);
@@ -175,7 +183,7 @@ final class SocketDriver implements Runnable {
     }
 
     private long wakeAt() {
-        long tick = session.nextTick();
+        long tick = Math.min(session.nextTick(), mover == null ? Long.MAX_VALUE : mover.relay().deadlineMillis());
         if (channel == null) {
             return Math.min(tick, connectAt);
         }
@@ -193,6 +201,11 @@ final class SocketDriver implements Runnable {
         }
     }
 
+    /** Makes the next cycle connect to the next server. */
+void connectSoon() {
+connectAt = now();
+}
+
     private void connect(long now) {
         try {
             Endpoint next = addresses.next();
@@ -207,12 +220,12 @@ final class SocketDriver implements Runnable {
                 connected(opened, next);
             }
         } catch (IOException failure) {
-            if (channel == null) {
+            if (channel == null && mover == null) {
                 session.unreachable(failure.toString());
                 recordFailedAttempt();
                 pause();
             } else {
-                close(text(failure));
+                failed(failure);
             }
         }
     }
@@ -227,11 +240,11 @@ final class SocketDriver implements Runnable {
     private void begin(Wire made, Endpoint at) throws IOException {
         if (made.handshake()) {
             // This may block while it contacts a Kerberos server.
-            Login login = security.login(at.address(), at.server().host());
+            Login login = mover == null ? security.login(at.address(), at.server().host()) : null;
             begun = true;
             received.clear();
             sending = ByteBuffer.allocate(0);
-            session.connected(now(), login);
+            if (mover == null) {session.connected(now(), login);} else {mover.relay().memberConnected(now());}
         }
     }
 
@@ -253,9 +266,18 @@ final class SocketDriver implements Runnable {
                 receive(by);
             }
         } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            close(text(failure));
+            failed(failure);
         }
     }
+
+private void failed(Exception failure) {
+if (mover != null && failure instanceof IOException) {
+LOG.debug("Connection to {} failed: {}", endpoint, text(failure));
+mover.relay().memberClosed(now());
+} else {
+close(text(failure));
+}
+}
 
     /** Describes a failure. The message is enough for an I/O error; other exceptions also need their class name. */
     private static String text(Exception failure) {
@@ -269,11 +291,11 @@ final class SocketDriver implements Runnable {
     private void receive(Wire from) throws IOException {
         boolean before = session.isServed();
         boolean full = true;
-        while (full && !session.state().isFinal() && !callbacks.isBehind()) {
+        while (full && begun && !session.state().isFinal() && !callbacks.isBehind()) {
             full = received.read(from);
             takeFrames();
         }
-        paused = full;
+        paused = full && begun;
         if (!before && session.isServed()) {
             servedSince = now();
             failedAttempts = 0;
@@ -285,9 +307,12 @@ final class SocketDriver implements Runnable {
     private void takeFrames() {
         int bytes = 0;
         try {
-            for (ByteBuffer frame = received.next(); frame != null; frame = received.next()) {
+            for (ByteBuffer frame = received.next(); frame != null && begun; frame = received.next()) {
                 bytes += frame.remaining();
-                session.received(new JuteReader(frame), now());
+                if (mover == null && session.startsRelay(frame)) {
+mover = new SessionMover(session, this);
+}
+if (mover == null) {session.received(new JuteReader(frame), now());} else {mover.received(frame);}
             }
         } finally {
             callbacks.dispatch(bytes);
@@ -309,25 +334,32 @@ final class SocketDriver implements Runnable {
             if (paused && !callbacks.isBehind()) {
                 receive(by);
             }
-            if (!sending.hasRemaining() && session.out().size() > 0) {
-                sending = ByteBuffer.wrap(session.out().toByteArray());
-                session.out().clear();
+JuteWriter out = mover == null ? session.out() : mover.out();
+if (!begun) {
+// The mover has closed the socket.
+return;
+}
+            if (!sending.hasRemaining() && out.size() > 0) {
+                sending = ByteBuffer.wrap(out.toByteArray());
+                out.clear();
             }
             if (sending.hasRemaining() || by.isFull()) {
                 by.write(sending);
             }
             boolean more =
-                    by.isFull() || sending.hasRemaining() || session.out().size() > 0;
+                    by.isFull() || sending.hasRemaining() || out.size() > 0;
             int wanted = (more ? SelectionKey.OP_WRITE : 0) | (callbacks.isBehind() ? 0 : SelectionKey.OP_READ);
             if (interests.interestOps() != wanted) {
                 interests.interestOps(wanted);
             }
         } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            close(text(failure));
+            failed(failure);
         }
     }
 
-    private void close(String why) {
+    /** Closes the socket without notifying the session or scheduling another attempt. */
+    void closeSocket(String why) {
+connectAt = Long.MAX_VALUE;
         SocketChannel old = channel;
         if (old == null) {
             return;
@@ -345,6 +377,15 @@ final class SocketDriver implements Runnable {
         wire = null;
         begun = false;
         paused = false;
+}
+
+/** Ends the session's connection, and schedules a reconnect. */
+void close(String why) {
+if (channel == null && mover == null) {
+return;
+}
+mover = null;
+closeSocket(why);
         writableProbe.stop();
         long now = now();
         boolean served = session.isServed();

@@ -59,6 +59,7 @@ public final class SessionRelay {
     private long lastClientMillis;
     private long lastMemberMillis;
     private boolean readPaused;
+    private boolean adopted;
     private int attemptNumber;
     private int resends;
     private String closeDetail = "";
@@ -85,6 +86,8 @@ public final class SessionRelay {
     public void adopt(ConnectRequest sent, long now) {
         connect = sent;
         lastClientMillis = now;
+        startMillis = now;
+        adopted = true;
         enter(Phase.HANDSHAKING, NEVER);
     }
 
@@ -316,7 +319,7 @@ public final class SessionRelay {
             cause = reason;
             startMillis = now;
         }
-        String obstacle = sessionId == 0 ? null : obstacle(now);
+        String obstacle = sessionId == 0 && !adopted ? null : obstacle(now);
         if (obstacle != null) {
             close(CloseCause.NOT_MOVABLE, obstacle);
         } else if (isServing() || failures++ == 0) {
