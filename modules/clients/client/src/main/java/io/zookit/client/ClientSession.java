@@ -210,7 +210,7 @@ ConnectRequest connectRequest() {
 return sessionCredentials.request(position.seen(), wantedTimeout, readOnlyAccepted);
 }
 
-/** Returns whether a frame responds to the connect request and starts the protocol for moving the session. */
+/** Returns whether a frame starts the relay protocol. The bit is set in such a connect response, and in the xid of a refusal notice. */
 boolean startsRelay(ByteBuffer frame) {
 return link == Link.HANDSHAKING && (new JuteReader(frame.duplicate()).readInt() & connectRequest().protocolVersion() & RelayConnect.ABILITY) != 0;
 }

@@ -42,7 +42,6 @@ final class ConnectionState {
     private int flags;
     private long bytes;
     private byte[] ticket = new byte[0];
-    private boolean needsTicket;
     /** Why the session can never be moved again, or {@code null}. */
     private @Nullable String pinned;
 
@@ -82,7 +81,6 @@ final class ConnectionState {
         flags = notice.flags();
         if (notice.kind() == RelayNotice.Kind.TICKET) {
             ticket = notice.data();
-            needsTicket = false;
         }
     }
 
@@ -119,7 +117,6 @@ final class ConnectionState {
         if (request.kind() == Kind.UNKNOWN) {
             pin("the session has used operation " + request.opcode());
         }
-        needsTicket |= request.kind() == Kind.SASL;
     }
 
     void completed(Request request, int error, JuteReader response) {
@@ -175,8 +172,8 @@ final class ConnectionState {
             return pinned;
         } else if ((flags & RelayNotice.MOVABLE) == 0) {
             return "the member does not allow the session to move";
-        } else if (needsTicket || requests.oldestIs(Kind.SASL)) {
-            return "there is no ticket for the SASL identity";
+        } else if (requests.oldestIs(Kind.SASL)) {
+            return "a SASL exchange is in progress";
         }
         return firedByRestore.isEmpty() ? null : "a setWatches request is partly complete";
     }

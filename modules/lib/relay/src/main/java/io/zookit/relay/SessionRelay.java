@@ -86,7 +86,6 @@ public final class SessionRelay {
     public void adopt(ConnectRequest sent, long now) {
         connect = sent;
         lastClientMillis = now;
-        startMillis = now;
         adopted = true;
         enter(Phase.HANDSHAKING, NEVER);
     }
@@ -160,7 +159,7 @@ public final class SessionRelay {
         if (phase != Phase.HANDSHAKING) {
             state.notice(notice);
         }
-        if (notice.kind() == RelayNotice.Kind.CLOSE) {
+        if (notice.kind() == RelayNotice.Kind.CLOSE || (notice.kind() == RelayNotice.Kind.LEAVE && adopted && sessionId == 0)) {
             close(CloseCause.CLOSED_BY_MEMBER, notice.reason());
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && isServing()) {
             drain(MoveCause.MEMBER_LEAVING, now);
@@ -319,7 +318,7 @@ public final class SessionRelay {
             cause = reason;
             startMillis = now;
         }
-        String obstacle = sessionId == 0 && !adopted ? null : obstacle(now);
+        String obstacle = sessionId == 0 ? null : obstacle(now);
         if (obstacle != null) {
             close(CloseCause.NOT_MOVABLE, obstacle);
         } else if (isServing() || failures++ == 0) {

@@ -119,11 +119,11 @@ class SessionRelayTest {
     }
 
     @Test
-    void movesASaslIdentityOnlyWithATicket() {
+    void movesWithTheTicketOnceSaslIsComplete() {
         client(1, OpCode.SASL, "token");
-        member(1, 0L, 0, "");
         assertFalse(relay.isMovable());
         notice(Kind.TICKET, 0);
+        member(1, 0L, 0, "");
         assertArrayEquals(new byte[] {'x'}, crash().ticket());
     }
 
