@@ -3,6 +3,7 @@ package io.zookit.simulator;
 import io.zookit.simulator.Availability.SingleFault;
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.mistake.AvailabilityMistakes;
+import io.zookit.simulator.mistake.GatewayMistakes;
 import io.zookit.simulator.mistake.KeeperMistakes;
 import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.MistakenServers.Found;
@@ -81,7 +82,8 @@ public final class MutantSeeds {
 
     /** Returns the first seeds, from the given one, whose options can reveal a mutant. */
     static LongStream candidates(Mutant mutant, long from, int count) {
-        return LongStream.iterate(Math.max(from, firstSeed(mutant)), seed -> seed + 1)
+        long first = GatewayMistakes.has(mutant) ? GatewayScenario.FIRST_SEED + from % (GatewayScenario.SEEDS / 2) : from;
+return LongStream.iterate(Math.max(first, firstSeed(mutant)), seed -> seed + 1)
                 .filter(seed -> mayReveal(mutant, SimulationOptions.of(seed, STEPS)))
                 .limit(count);
     }
@@ -106,6 +108,7 @@ public final class MutantSeeds {
                     CUMULATIVE_COMMIT_TO_APACHE,
                     CUMULATIVE_ACK_TO_APACHE,
                     REJECTED_REVALIDATION_OVERTAKES -> deployment.isMixed();
+case MOVE_REPLAYS_UNREADABLE_EVENTS -> KeeperScenario.isPartOf(options);
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;
             case APPLY_WAITS_FOR_THE_LOCAL_DISK -> fault == SingleFault.LEADER_DISK_STALLS;

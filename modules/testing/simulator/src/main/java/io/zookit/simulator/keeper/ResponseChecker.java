@@ -63,7 +63,9 @@ this.relayed = relayed;
     /** Checks the response to the oldest outstanding request. */
     public void responded(KeeperRequest request, int xid, long zxid, int error, JuteReader body) {
         expect(Math.max(lastZxid, zxid), zxid, "zxid", request);
-        expect(certain(fireWatches(zxid)), certain(events), "events before the response", request);
+        Set<String> denied = new HashSet<>();
+expect(certain(fireWatches(zxid, denied)), certain(events), "events before the response", request);
+uncertain.addAll(denied);
         events.clear();
         lastZxid = zxid;
         ReadModel reads = new ReadModel(model.at(zxid), identity);
@@ -108,7 +110,7 @@ this.relayed = relayed;
     }
 
     /** Removes the watches that fire up to a zxid, and returns the events that the client must receive. */
-    private List<Change> fireWatches(long zxid) {
+    private List<Change> fireWatches(long zxid, Set<String> denied) {
         List<Change> expected = new ArrayList<>();
         for (KeeperChecker.Commit commit : model.between(lastZxid, zxid)) {
             for (KeeperChecker.Trigger trigger : commit.triggers()) {
@@ -119,11 +121,12 @@ this.relayed = relayed;
                         ? childWatches.remove(path)
                         : null;
                 String origin = data == null ? children : data;
+if (denied.contains(path)) {uncertain.add(path);}
                 if (origin != null && trigger.node().allows(identity, Permissions.READ)) {
                     expected.add(trigger.event());
                     model.covered(origin + " WATCH_FIRED");
                 } else if (origin != null && relayed) {
-uncertain.add(path);
+denied.add(path);
 }
             }
         }

@@ -18,6 +18,7 @@ final class EditedServer extends ClassLoader {
     /** For each module that is edited the packages that know it. */
     private static final Map<String, List<String>> ANEW = Map.of(
             "client", List.of("io.zookit.client.", "io.zookit.recipes.", SIMULATOR),
+            "relay", List.of("io.zookit.relay.", SIMULATOR),
             "recipes", List.of("io.zookit.recipes.", SIMULATOR),
             "tree", List.of("io.zookit.tree.", OPERATION, MONITORING, PIPELINE, SIMULATOR),
             "operation", List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR),

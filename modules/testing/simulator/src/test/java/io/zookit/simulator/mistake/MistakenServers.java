@@ -62,6 +62,7 @@ public final class MistakenServers {
         edits.addAll(RecipeMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(KeeperMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(AvailabilityMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(GatewayMistakes.edits().getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

@@ -224,4 +224,24 @@ public enum Mutant {
     BARRIER_OF_A_CLOSED_CONNECTION_RELEASED,
     /** A member in read-only mode accepts a client that does not allow that mode. */
     READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
+
+    // Moving sessions.
+    /** A relay does not hold a write behind a read, so the resent read sees it. */
+    RELAY_SENDS_A_WRITE_BEHIND_A_READ,
+    /** A relay delivers the events of an interrupted transaction twice. */
+    RELAY_REPEATS_DELIVERED_EVENTS,
+    /** A relay assumes that an event is the last of its transaction. */
+    RELAY_CURSOR_PASSES_A_PARTIAL_TRANSACTION,
+    /** A relay does not restore watches. */
+    RELAY_RESTORES_NO_WATCHES,
+    /** A relay responds to pings itself. */
+    RELAY_ANSWERS_PINGS,
+    /** A move succeeds although the client has reconnected elsewhere. */
+    MOVE_IGNORES_A_NEWER_CONNECTION,
+    /** A member retains no outcomes, and executes resent writes again. */
+    MOVE_EXECUTES_A_WRITE_AGAIN,
+    /** A member does not send the events that a moved session has missed. */
+    MOVE_REPLAYS_NO_EVENTS,
+    /** A member replays events without checking the ACL. */
+    MOVE_REPLAYS_UNREADABLE_EVENTS,
 }
