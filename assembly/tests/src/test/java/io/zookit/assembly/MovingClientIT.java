@@ -38,10 +38,13 @@ class MovingClientIT {
     @Test
     void writesExecuteOnceAndNoEventIsLostWhenTheMemberFails() throws Exception {
         AtomicInteger events = new AtomicInteger();
-        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with("maxSessionTimeout=60000").startAll();
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
+                        .with("maxSessionTimeout=60000")
+                        .startAll();
                 Client client = connect(ensemble.connectString())) {
             Client.await(client.authenticate("digest", "user:secret".getBytes(StandardCharsets.UTF_8)));
-            Client.await(client.create(PATH, null, CreateMode.EPHEMERAL, List.of(new Acl(Permissions.ALL, new Id("auth", ""))), 0));
+            Client.await(client.create(
+                    PATH, null, CreateMode.EPHEMERAL, List.of(new Acl(Permissions.ALL, new Id("auth", ""))), 0));
             Client.await(client.watch(PATH, WatchMode.PERSISTENT, event -> events.incrementAndGet()));
             for (String fault : List.of("kill", "stop", "freeze")) {
                 Member member = memberOf(client, ensemble);
@@ -80,7 +83,10 @@ class MovingClientIT {
     }
 
     private Client connect(String servers) {
-        return Client.connect(ClientOptions.of(servers).withSessionTimeout(Duration.ofMinutes(1)).withStateListener(states::add).withProperties(Map.of(ClientOptions.MOVE_SESSION, "true")));
+        return Client.connect(ClientOptions.of(servers)
+                .withSessionTimeout(Duration.ofMinutes(1))
+                .withStateListener(states::add)
+                .withProperties(Map.of(ClientOptions.MOVE_SESSION, "true")));
     }
 
     /** Pipelines writes that fail if one is lost or repeated, and reads that fail if they see a later write. */
@@ -97,11 +103,15 @@ class MovingClientIT {
     private static Member memberOf(Client client, Ensemble ensemble) throws Exception {
         String session = "sid=0x" + Long.toHexString(client.sessionId());
         List<Member> found = new ArrayList<>();
-        Waiting.until(() -> {
-            found.clear();
-            ensemble.members().stream().filter(member -> member.word("cons").contains(session)).forEach(found::add);
-            return found.size() == 1;
-        }, ensemble::text);
+        Waiting.until(
+                () -> {
+                    found.clear();
+                    ensemble.members().stream()
+                            .filter(member -> member.word("cons").contains(session))
+                            .forEach(found::add);
+                    return found.size() == 1;
+                },
+                ensemble::text);
         return found.get(0);
     }
 }

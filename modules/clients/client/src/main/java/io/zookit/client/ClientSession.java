@@ -3,12 +3,12 @@ package io.zookit.client;
 import io.zookit.client.security.Login;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
-import io.zookit.wire.ConnectRequest;
-import io.zookit.wire.RelayConnect;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -78,8 +78,7 @@ final class ClientSession {
         this.wantedTimeout = timeoutMillis(options.sessionTimeout());
         this.readOnlyAccepted = options.readOnly();
         this.servers = servers;
-        this.sessionCredentials =
-                new SessionCredentials(options);
+        this.sessionCredentials = new SessionCredentials(options);
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
         this.stateHolder = new SessionStateHolder(callbacks, options.stateListener());
@@ -201,19 +200,23 @@ final class ClientSession {
         frames.out().clear();
         sessionCredentials.plain(keeper.beginHandshake());
         int frame = out().beginFrame();
-connectRequest().writePayload(out());
-out().endFrame(frame);
+        connectRequest().writePayload(out());
+        out().endFrame(frame);
         connectSentAt = now;
     }
 
-ConnectRequest connectRequest() {
-return sessionCredentials.request(position.seen(), wantedTimeout, readOnlyAccepted);
-}
+    ConnectRequest connectRequest() {
+        return sessionCredentials.request(position.seen(), wantedTimeout, readOnlyAccepted);
+    }
 
-/** Returns whether a frame starts the relay protocol. The bit is set in such a connect response, and in the xid of a refusal notice. */
-boolean startsRelay(ByteBuffer frame) {
-return link == Link.HANDSHAKING && (new JuteReader(frame.duplicate()).readInt() & connectRequest().protocolVersion() & RelayConnect.ABILITY) != 0;
-}
+    /** Returns whether a frame starts the relay protocol. The bit is set in such a connect response, and in the xid of a refusal notice. */
+    boolean startsRelay(ByteBuffer frame) {
+        return link == Link.HANDSHAKING
+                && (new JuteReader(frame.duplicate()).readInt()
+                                & connectRequest().protocolVersion()
+                                & RelayConnect.ABILITY)
+                        != 0;
+    }
 
     /** Returns whether the handshake and authentication are complete. */
     boolean isServed() {

@@ -1,9 +1,9 @@
 package io.zookit.client;
 
 import io.zookit.wire.ChangesRequest;
+import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.RelayConnect;
 
 /** Holds the session id and password. This class also creates the connect request and reads the connect response. */
@@ -29,9 +29,11 @@ final class SessionCredentials {
     private boolean plain;
 
     SessionCredentials(ClientOptions options) {
-boolean administrative = Boolean.parseBoolean(options.properties().get(ClientOptions.ADMINISTRATIVE));
-boolean moves = Boolean.parseBoolean(options.properties().get(ClientOptions.MOVE_SESSION));
-        protocolVersion = ChangesRequest.ABILITY | (administrative ? ControlRequest.ADMINISTRATIVE : 0) | (moves ? RelayConnect.ABILITY : 0);
+        boolean administrative = Boolean.parseBoolean(options.properties().get(ClientOptions.ADMINISTRATIVE));
+        boolean moves = Boolean.parseBoolean(options.properties().get(ClientOptions.MOVE_SESSION));
+        protocolVersion = ChangesRequest.ABILITY
+                | (administrative ? ControlRequest.ADMINISTRATIVE : 0)
+                | (moves ? RelayConnect.ABILITY : 0);
     }
 
     /** Returns 0 before the session is established. */
@@ -60,7 +62,14 @@ boolean moves = Boolean.parseBoolean(options.properties().get(ClientOptions.MOVE
 
     /** Returns a connect request that creates or resumes the session. */
     ConnectRequest request(long lastZxid, int timeout, boolean readOnlyAccepted) {
-return new ConnectRequest(plain ? 0 : protocolVersion, lastZxid, timeout, knownToAll ? id : 0, knownToAll ? password : new byte[PASSWORD_BYTES], readOnlyAccepted, true);
+        return new ConnectRequest(
+                plain ? 0 : protocolVersion,
+                lastZxid,
+                timeout,
+                knownToAll ? id : 0,
+                knownToAll ? password : new byte[PASSWORD_BYTES],
+                readOnlyAccepted,
+                true);
     }
 
     /**

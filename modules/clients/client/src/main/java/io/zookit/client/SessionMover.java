@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 /** Puts a {@link SessionRelay} between a session and its driver, so that the session sees a series of sockets as one connection. */
 final class SessionMover implements RelayEffects {
     private static final Logger LOG = LoggerFactory.getLogger(SessionMover.class);
-    private static final RelayOptions OPTIONS = new RelayOptions(RelayConnect.DEFAULT_HEARTBEAT_MILLIS, 2_500, Long.MAX_VALUE);
+    private static final RelayOptions OPTIONS =
+            new RelayOptions(RelayConnect.DEFAULT_HEARTBEAT_MILLIS, 2_500, Long.MAX_VALUE);
 
     private final ClientSession session;
     private final SocketDriver driver;
@@ -36,7 +37,12 @@ final class SessionMover implements RelayEffects {
     /** Handles a frame from the server, which has no length prefix. */
     void received(ByteBuffer payload) {
         int length = payload.remaining();
-        relay.memberFrame(ByteBuffer.allocate(Integer.BYTES + length).putInt(length).put(payload).array(), SocketDriver.now());
+        relay.memberFrame(
+                ByteBuffer.allocate(Integer.BYTES + length)
+                        .putInt(length)
+                        .put(payload)
+                        .array(),
+                SocketDriver.now());
     }
 
     /** Passes the session's output to the relay, and returns the bytes to send, which the driver clears. */

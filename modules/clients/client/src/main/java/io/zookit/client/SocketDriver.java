@@ -159,10 +159,10 @@ final class SocketDriver implements Runnable {
         if (callbacks.isBehind()) {
             session.readingSuspended(now);
         }
-if (mover != null) {
-mover.relay().memberReadPaused(paused || callbacks.isBehind(), now);
-mover.relay().tick(now);
-}
+        if (mover != null) {
+            mover.relay().memberReadPaused(paused || callbacks.isBehind(), now);
+            mover.relay().tick(now);
+        }
         String gone = session.tick(now);
         if (gone != null) {
             close(gone);
@@ -183,7 +183,9 @@ mover.relay().tick(now);
     }
 
     private long wakeAt() {
-        long tick = Math.min(session.nextTick(), mover == null ? Long.MAX_VALUE : mover.relay().deadlineMillis());
+        long tick = Math.min(
+                session.nextTick(),
+                mover == null ? Long.MAX_VALUE : mover.relay().deadlineMillis());
         if (channel == null) {
             return Math.min(tick, connectAt);
         }
@@ -202,9 +204,9 @@ mover.relay().tick(now);
     }
 
     /** Makes the next cycle connect to the next server. */
-void connectSoon() {
-connectAt = now();
-}
+    void connectSoon() {
+        connectAt = now();
+    }
 
     private void connect(long now) {
         try {
@@ -240,11 +242,16 @@ connectAt = now();
     private void begin(Wire made, Endpoint at) throws IOException {
         if (made.handshake()) {
             // This may block while it contacts a Kerberos server.
-            Login login = mover == null ? security.login(at.address(), at.server().host()) : null;
+            Login login =
+                    mover == null ? security.login(at.address(), at.server().host()) : null;
             begun = true;
             received.clear();
             sending = ByteBuffer.allocate(0);
-            if (mover == null) {session.connected(now(), login);} else {mover.relay().memberConnected(now());}
+            if (mover == null) {
+                session.connected(now(), login);
+            } else {
+                mover.relay().memberConnected(now());
+            }
         }
     }
 
@@ -270,14 +277,14 @@ connectAt = now();
         }
     }
 
-private void failed(Exception failure) {
-if (mover != null && failure instanceof IOException) {
-LOG.debug("Connection to {} failed: {}", endpoint, text(failure));
-mover.relay().memberClosed(now());
-} else {
-close(text(failure));
-}
-}
+    private void failed(Exception failure) {
+        if (mover != null && failure instanceof IOException) {
+            LOG.debug("Connection to {} failed: {}", endpoint, text(failure));
+            mover.relay().memberClosed(now());
+        } else {
+            close(text(failure));
+        }
+    }
 
     /** Describes a failure. The message is enough for an I/O error; other exceptions also need their class name. */
     private static String text(Exception failure) {
@@ -310,9 +317,13 @@ close(text(failure));
             for (ByteBuffer frame = received.next(); frame != null && begun; frame = received.next()) {
                 bytes += frame.remaining();
                 if (mover == null && session.startsRelay(frame)) {
-mover = new SessionMover(session, this);
-}
-if (mover == null) {session.received(new JuteReader(frame), now());} else {mover.received(frame);}
+                    mover = new SessionMover(session, this);
+                }
+                if (mover == null) {
+                    session.received(new JuteReader(frame), now());
+                } else {
+                    mover.received(frame);
+                }
             }
         } finally {
             callbacks.dispatch(bytes);
@@ -334,11 +345,11 @@ if (mover == null) {session.received(new JuteReader(frame), now());} else {mover
             if (paused && !callbacks.isBehind()) {
                 receive(by);
             }
-JuteWriter out = mover == null ? session.out() : mover.out();
-if (!begun) {
-// The mover has closed the socket.
-return;
-}
+            JuteWriter out = mover == null ? session.out() : mover.out();
+            if (!begun) {
+                // The mover has closed the socket.
+                return;
+            }
             if (!sending.hasRemaining() && out.size() > 0) {
                 sending = ByteBuffer.wrap(out.toByteArray());
                 out.clear();
@@ -346,8 +357,7 @@ return;
             if (sending.hasRemaining() || by.isFull()) {
                 by.write(sending);
             }
-            boolean more =
-                    by.isFull() || sending.hasRemaining() || out.size() > 0;
+            boolean more = by.isFull() || sending.hasRemaining() || out.size() > 0;
             int wanted = (more ? SelectionKey.OP_WRITE : 0) | (callbacks.isBehind() ? 0 : SelectionKey.OP_READ);
             if (interests.interestOps() != wanted) {
                 interests.interestOps(wanted);
@@ -359,7 +369,7 @@ return;
 
     /** Closes the socket without notifying the session or scheduling another attempt. */
     void closeSocket(String why) {
-connectAt = Long.MAX_VALUE;
+        connectAt = Long.MAX_VALUE;
         SocketChannel old = channel;
         if (old == null) {
             return;
@@ -377,15 +387,15 @@ connectAt = Long.MAX_VALUE;
         wire = null;
         begun = false;
         paused = false;
-}
+    }
 
-/** Ends the session's connection, and schedules a reconnect. */
-void close(String why) {
-if (channel == null && mover == null) {
-return;
-}
-mover = null;
-closeSocket(why);
+    /** Ends the session's connection, and schedules a reconnect. */
+    void close(String why) {
+        if (channel == null && mover == null) {
+            return;
+        }
+        mover = null;
+        closeSocket(why);
         writableProbe.stop();
         long now = now();
         boolean served = session.isServed();

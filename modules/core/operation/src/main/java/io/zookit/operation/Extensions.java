@@ -78,6 +78,11 @@ public final class Extensions {
         }
     }
 
+    /** Returns whether an extension offers the extended form of multiRead. */
+    public boolean extendsMultiRead() {
+        return announcements.values().stream().anyMatch(Announcement::extendsMultiRead);
+    }
+
     /** Returns the names of the extensions that have operations. */
     public Set<String> names() {
         return Collections.unmodifiableSet(names);

@@ -209,8 +209,17 @@ final class StateStages {
         tracker = new SessionTracker(server, parts.expiry(), leases, proposals, propose, replies);
         pendingConnects = new PendingConnects(replies, parts.passwords());
         relays = new RelayHeartbeats(server, replies);
-        sessions =
-                new SessionLifecycle(server, scope, ids, pendingConnects, tracker, owners, forwarder, replies, relays);
+        sessions = new SessionLifecycle(
+                server,
+                scope,
+                ids,
+                pendingConnects,
+                tracker,
+                owners,
+                forwarder,
+                replies,
+                relays,
+                extensions.extensions().extendsMultiRead());
         writes = new WritePath(
                 role, txnFactory, propose, proposals, forwarder, responses, replies, extensions::isLeaderCapable);
         Operations forwardable = new Operations(MemberControl.NONE, extensions.extensions());

@@ -162,7 +162,8 @@ public final class PipelineFixture {
                 owners,
                 forwarder,
                 replies,
-                new RelayHeartbeats(server, replies));
+                new RelayHeartbeats(server, replies),
+                false);
         connects = new ConnectHandler(
                 server,
                 sessions,

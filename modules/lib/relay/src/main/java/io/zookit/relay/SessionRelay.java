@@ -159,7 +159,8 @@ public final class SessionRelay {
         if (phase != Phase.HANDSHAKING) {
             state.notice(notice);
         }
-        if (notice.kind() == RelayNotice.Kind.CLOSE || (notice.kind() == RelayNotice.Kind.LEAVE && adopted && sessionId == 0)) {
+        if (notice.kind() == RelayNotice.Kind.CLOSE
+                || (notice.kind() == RelayNotice.Kind.LEAVE && adopted && sessionId == 0)) {
             close(CloseCause.CLOSED_BY_MEMBER, notice.reason());
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && isServing()) {
             drain(MoveCause.MEMBER_LEAVING, now);
@@ -189,6 +190,7 @@ public final class SessionRelay {
             enter(Phase.REPLAYING, NEVER);
             resends += requests.oldest() == null ? 0 : 1;
             pendingCredentials = state.replay(effects::sendToMember);
+            sendRequests();
         }
     }
 
@@ -241,7 +243,7 @@ public final class SessionRelay {
 
     private void sendRequests() {
         Request next;
-        while (phase == Phase.SERVING && (next = requests.nextToSend()) != null) {
+        while ((phase == Phase.SERVING || phase == Phase.REPLAYING) && (next = requests.nextToSend()) != null) {
             state.sent(next);
             effects.sendToMember(next.frame());
         }

@@ -66,7 +66,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         process.enter(() -> {
             if (!closing) {
                 raw |= frame instanceof ClientFrame.Raw;
-byte[] bytes = codec.request(frame);
+                byte[] bytes = codec.request(frame);
                 received = ByteBuffer.allocate(received.remaining() + bytes.length)
                         .put(received)
                         .put(bytes)

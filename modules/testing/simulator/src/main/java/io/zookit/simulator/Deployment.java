@@ -31,6 +31,7 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
     private static final int LOCAL_SESSIONS_PERCENT = 45;
     private static final int READ_ONLY_PERCENT = 30;
     private static final int MIXED_PERCENT = 50;
+    private static final int VARIED_GATEWAY_PERCENT = 30;
     private static final int APACHE_PERCENT = 40;
 
     private static final Deployment DEFAULT = new Deployment(SessionScope.GLOBAL, false, Set.of(), false);
@@ -42,7 +43,9 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
         }
         RandomStream chance = new RandomStream(options.seed()).named("deployment");
         boolean readOnlyMode = chance.percent(READ_ONLY_PERCENT);
-        if (RecipeClients.takePartIn(options.seed()) || KeeperScenario.isPartOf(options)) {
+        if (RecipeClients.takePartIn(options.seed())
+                || KeeperScenario.isPartOf(options)
+                || (GatewayScenario.isPartOf(options) && !chance.percent(VARIED_GATEWAY_PERCENT))) {
             // The invariants of these scenarios rely on global sessions, leases and logged session moves.
             return new Deployment(SessionScope.GLOBAL, readOnlyMode, Set.of(), false);
         }

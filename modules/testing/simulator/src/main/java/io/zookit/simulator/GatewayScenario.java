@@ -18,10 +18,12 @@ final class GatewayScenario {
     }
 
     /** Opens a client's connection: to its gateway if the run has gateways, and otherwise to the given server. */
-    Connection<ClientFrame> connect(World world, int machine, int client, SimulatedServer server, ServerProcess process) {
+    Connection<ClientFrame> connect(
+            World world, int machine, int client, SimulatedServer server, ServerProcess process) {
         if (isPartOf(world.options)) {
             Connection<ClientFrame> local = world.network.connect(machine, machine);
-            local.setAcceptorEndpoint(new SimulatedGateway(world, world.chance.named("gateway " + connections++), machine, client, local));
+            local.setAcceptorEndpoint(new SimulatedGateway(
+                    world, world.chance.named("gateway " + connections++), machine, client, local));
             return local;
         }
         Connection<ClientFrame> direct = world.network.connect(machine, server.machine());

@@ -52,7 +52,7 @@ final class ReplicaOptions {
                 0,
                 SnapshotPolicy.byTransactions(options.snapshotTransactions()),
                 RetentionPolicy.ofCount(SNAPSHOTS_RETAINED),
-changesBytes(options),
+                changesBytes(options),
                 false,
                 true,
                 true,

@@ -148,7 +148,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     }
 
     private static void takeFrames(ByteBuffer bytes, Consumer<byte[]> consumer) {
-        while (bytes.remaining() >= Integer.BYTES && bytes.remaining() - Integer.BYTES >= bytes.getInt(bytes.position())) {
+        while (bytes.remaining() >= Integer.BYTES
+                && bytes.remaining() - Integer.BYTES >= bytes.getInt(bytes.position())) {
             byte[] frame = new byte[Integer.BYTES + bytes.getInt(bytes.position())];
             bytes.get(frame);
             consumer.accept(frame);
@@ -166,7 +167,10 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
         @Override
         public void received(ClientFrame frame) {
             byte[] bytes = ((ClientFrame.Raw) frame).bytes();
-            input = ByteBuffer.allocate(input.remaining() + bytes.length).put(input).put(bytes).flip();
+            input = ByteBuffer.allocate(input.remaining() + bytes.length)
+                    .put(input)
+                    .put(bytes)
+                    .flip();
             takeFrames(input, this::pass);
             scheduleTick();
         }

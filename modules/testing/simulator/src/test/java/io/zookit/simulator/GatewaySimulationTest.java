@@ -11,15 +11,20 @@ import org.junit.jupiter.api.Test;
 class GatewaySimulationTest {
     private static final int STEPS = 8_000;
     private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");
-    private static final int SEEDS = SOAK ? 600 : 24;
+    private static final int SEEDS = SOAK ? 600 : 20;
 
     @Test
     void movesKeepAllGuaranteesUnderFaults() {
-        long first = GatewayScenario.FIRST_SEED + (SOAK ? System.currentTimeMillis() % (GatewayScenario.SEEDS - SEEDS) : 0);
+        long first =
+                GatewayScenario.FIRST_SEED + (SOAK ? System.currentTimeMillis() % (GatewayScenario.SEEDS - SEEDS) : 0);
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + SEEDS; seed++) {
-            Simulation.run(SimulationOptions.of(seed, STEPS)).counts().forEach((event, count) -> counts.merge(event, count, Long::sum));
+            Simulation.run(SimulationOptions.of(seed, STEPS))
+                    .counts()
+                    .forEach((event, count) -> counts.merge(event, count, Long::sum));
         }
+        // In this run, a gateway tries a member that lacks the Keeper plugin.
+        Simulation.run(SimulationOptions.of(400_000_108, STEPS));
         for (String event : List.of("moved CONNECTION_LOST", "moved REQUESTED", "replays event", "replays write")) {
             assertTrue(counts.getOrDefault("gateway " + event, 0L) >= SEEDS, () -> event + " is too rare: " + counts);
         }

@@ -82,8 +82,9 @@ public final class MutantSeeds {
 
     /** Returns the first seeds, from the given one, whose options can reveal a mutant. */
     static LongStream candidates(Mutant mutant, long from, int count) {
-        long first = GatewayMistakes.has(mutant) ? GatewayScenario.FIRST_SEED + from % (GatewayScenario.SEEDS / 2) : from;
-return LongStream.iterate(Math.max(first, firstSeed(mutant)), seed -> seed + 1)
+        long first =
+                GatewayMistakes.has(mutant) ? GatewayScenario.FIRST_SEED + from % (GatewayScenario.SEEDS / 2) : from;
+        return LongStream.iterate(Math.max(first, firstSeed(mutant)), seed -> seed + 1)
                 .filter(seed -> mayReveal(mutant, SimulationOptions.of(seed, STEPS)))
                 .limit(count);
     }
@@ -108,7 +109,7 @@ return LongStream.iterate(Math.max(first, firstSeed(mutant)), seed -> seed + 1)
                     CUMULATIVE_COMMIT_TO_APACHE,
                     CUMULATIVE_ACK_TO_APACHE,
                     REJECTED_REVALIDATION_OVERTAKES -> deployment.isMixed();
-case MOVE_REPLAYS_UNREADABLE_EVENTS -> KeeperScenario.isPartOf(options);
+            case MOVE_REPLAYS_UNREADABLE_EVENTS -> KeeperScenario.isPartOf(options);
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;
             case APPLY_WAITS_FOR_THE_LOCAL_DISK -> fault == SingleFault.LEADER_DISK_STALLS;

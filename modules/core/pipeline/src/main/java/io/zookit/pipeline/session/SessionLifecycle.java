@@ -52,6 +52,7 @@ public final class SessionLifecycle {
     private final RequestForwarder forwarder;
     private final ReplyStage replies;
     private final RelayHeartbeats relays;
+    private final boolean extendsMultiRead;
     private int moveCounter;
 
     public SessionLifecycle(
@@ -63,7 +64,9 @@ public final class SessionLifecycle {
             SessionOwners owners,
             RequestForwarder forwarder,
             ReplyStage replies,
-            RelayHeartbeats relays) {
+            RelayHeartbeats relays,
+            boolean extendsMultiRead) {
+        this.extendsMultiRead = extendsMultiRead;
         this.state = server.state();
         this.role = server.role();
         this.server = server;
@@ -192,6 +195,8 @@ public final class SessionLifecycle {
             return "the member is behind";
         } else if (connect.timeoutMillis() != request.timeoutMillis()) {
             return "the member does not allow the session's timeout";
+        } else if (connect.connection().input().usesExtendedMultiRead() && !extendsMultiRead) {
+            return "the member lacks a protocol extension that the session uses";
         } else if (move.hasWatches()
                 && move.cursor() < state.tree().recentChanges().knownAfter()) {
             return "the member does not have the missed events";

@@ -13,10 +13,10 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -40,7 +40,7 @@ public final class ResponseChecker {
 
     /** Creates the checker for a connection that has received the feature flags. */
     public ResponseChecker(KeeperChecker model, long sessionId, Id identity, boolean relayed) {
-this.relayed = relayed;
+        this.relayed = relayed;
         this.model = model;
         this.sessionId = sessionId;
         this.identity = identity;
@@ -64,8 +64,8 @@ this.relayed = relayed;
     public void responded(KeeperRequest request, int xid, long zxid, int error, JuteReader body) {
         expect(Math.max(lastZxid, zxid), zxid, "zxid", request);
         Set<String> denied = new HashSet<>();
-expect(certain(fireWatches(zxid, denied)), certain(events), "events before the response", request);
-uncertain.addAll(denied);
+        expect(certain(fireWatches(zxid, denied)), certain(events), "events before the response", request);
+        uncertain.addAll(denied);
         events.clear();
         lastZxid = zxid;
         ReadModel reads = new ReadModel(model.at(zxid), identity);
@@ -121,13 +121,15 @@ uncertain.addAll(denied);
                         ? childWatches.remove(path)
                         : null;
                 String origin = data == null ? children : data;
-if (denied.contains(path)) {uncertain.add(path);}
+                if (denied.contains(path)) {
+                    uncertain.add(path);
+                }
                 if (origin != null && trigger.node().allows(identity, Permissions.READ)) {
                     expected.add(trigger.event());
                     model.covered(origin + " WATCH_FIRED");
                 } else if (origin != null && relayed) {
-denied.add(path);
-}
+                    denied.add(path);
+                }
             }
         }
         return expected;
