@@ -30,6 +30,8 @@ final class TlsState {
 
     TlsState(SslHandler handler) {
         this.handler = handler;
+        // Prevents the handler from merging the two writes of send() into one record.
+        handler.setWrapDataSize(0);
     }
 
     /**
@@ -101,11 +103,21 @@ final class TlsState {
         }
     }
 
-    private static ChannelFuture send(
+    /**
+     * Encrypts and flushes a part. If it may hold several frames, its last byte gets a record of its own. kazoo reads one
+     * frame each time that its socket is readable, and would leave the others in its TLS buffer until the next ping. The
+     * extra record keeps the socket readable, and costs less than a record for each frame.
+     */
+    private ChannelFuture send(
             ChannelHandlerContext context, ByteBuf part, boolean unchanging, ChannelFutureListener written) {
+        int length = part.readableBytes();
+        boolean oneFrame = length >= Integer.BYTES && part.getInt(part.readerIndex()) == length - Integer.BYTES;
+        if (length > 1 && !oneFrame && region == null && !handler.engine().getUseClientMode()) {
+            // If this write fails, so does the next one.
+            var unused = context.write(part.readRetainedSlice(length - 1));
+        }
         return context.writeAndFlush(
-                part,
-                new OutboundQueue.WrittenPromise(context, part.readableBytes(), unchanging, null).addListener(written));
+                part, new OutboundQueue.WrittenPromise(context, length, unchanging, null).addListener(written));
     }
 
     /**

@@ -162,6 +162,21 @@ class SecureConnectionTest {
         }
     }
 
+    /** kazoo waits for its socket before each frame, even if its TLS layer holds decrypted bytes. */
+    @Test
+    void theLastFrameOfABatchEndsInARecordOfItsOwn() throws Exception {
+        SSLSocket client = connect(transport().startSecure(ANY, -1, Dialogue.echo()));
+        String frame = "\0\0\0\2ok";
+        byte[] record = new byte[100];
+
+        sendText(client, frame.repeat(3));
+        assertEquals(3 * frame.length() - 1, client.getInputStream().read(record));
+        assertEquals("k", readText(client, 1));
+
+        sendText(client, frame);
+        assertEquals(frame.length(), client.getInputStream().read(record), "a single frame needs one record");
+    }
+
     /** Records arrive in pieces of any length, also the first. */
     @Test
     void bytesMayArriveOneAtATime() throws Exception {
