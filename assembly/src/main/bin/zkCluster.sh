@@ -9,11 +9,13 @@
 #   --quorum-port PORT     likewise for the quorum port (default 2888)
 #   --election-port PORT   likewise for the election port (default 3888)
 #   --admin-port PORT      likewise for the port of the web console and the admin commands (default 8080)
+#   --gateway-port PORT    with start: also runs a session gateway on this port, whose clients stay connected when a server fails
 #
 # The first start writes DIR/N/zoo.cfg and DIR/N/data/myid. Later starts use these files, so you can edit them; delete DIR to start over.
 # Without server numbers, a command applies to all servers. start skips servers that are running. restart handles one server at a time, so
 # the ensemble stays available. kill ends a process as a crash would. The environment variables of zkServer.sh apply to every server;
-# ZK_SERVER_HEAP defaults to 256 MB here.
+# ZK_SERVER_HEAP defaults to 256 MB here. Later starts include the gateway, until you delete DIR/gateway. Only stop without server numbers
+# ends it.
 #
 # Exit codes: 0 success (start, restart and status also require a leader), 1 failure, 2 invalid invocation.
 
@@ -37,7 +39,7 @@ bin="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 usage() {
   echo "$1" >&2
   echo "Usage: $0 {start|stop|restart|kill|status} [--dir DIR] [--servers COUNT] [--client-port PORT] [--quorum-port PORT]" \
-    "[--election-port PORT] [--admin-port PORT] [server number]..." >&2
+    "[--election-port PORT] [--admin-port PORT] [--gateway-port PORT] [server number]..." >&2
   exit 2
 }
 
@@ -54,6 +56,7 @@ client_port=
 quorum_port=
 election_port=
 admin_port=
+gateway_port=
 numbers=()
 
 is_number() {
@@ -68,6 +71,11 @@ while [ $# -gt 0 ]; do
     --dir)
       directory="${2:-}"
       [ -n "$directory" ] || usage "--dir needs a directory."
+      shift 2
+      ;;
+    --gateway-port)
+      { is_number "${2:-}" && [ "$2" -le 65535 ]; } || usage "$1 needs a port number."
+      gateway_port="$2"
       shift 2
       ;;
     --servers | --client-port | --quorum-port | --election-port | --admin-port)
@@ -280,6 +288,52 @@ print_consoles() {
   done
 }
 
+gateway_is_running() {
+  local pid_file="$directory/gateway/gateway.pid"
+  [ -f "$pid_file" ] && command_of "$(cat "$pid_file")" | grep -qF "$directory/gateway/gateway.cfg"
+}
+
+# Starts the gateway if this or an earlier start has requested one, and waits until it listens.
+start_gateway() {
+  local home="$directory/gateway" port="${gateway_port:-$saved_gateway_port}" number servers="" pid tries
+  if [ -z "$port" ] || gateway_is_running; then
+    return 0
+  fi
+  for number in $(existing); do
+    servers="$servers${servers:+,}$(client_of "$number")"
+  done
+  mkdir -p "$home" && touch "$home/gateway.cfg" && : > "$home/gateway.log" || return 1
+  nohup "$bin/zkGateway.sh" --servers "$servers" --port "$port" --config "$home/gateway.cfg" >> "$home/gateway.log" 2>&1 < /dev/null &
+  pid=$!
+  printf %s "$pid" > "$home/gateway.pid"
+  for ((tries = 0; tries < 300; tries++)); do
+    if grep -q 'Gateway is ready' "$home/gateway.log"; then
+      saved_gateway_port="$port"
+      echo "$port" > "$home/port"
+      return
+    fi
+    kill -0 "$pid" 2> /dev/null || break
+    sleep 0.1
+  done
+  echo "The gateway did not start, but the servers are running:" >&2
+  cat "$home/gateway.log" >&2
+  stop_gateway
+  return 1
+}
+
+stop_gateway() {
+  local pid_file="$directory/gateway/gateway.pid" tries=0
+  if gateway_is_running; then
+    kill "$(cat "$pid_file")"
+    while gateway_is_running; do
+      [ $((tries++)) -lt 100 ] || kill -9 "$(cat "$pid_file")"
+      sleep 0.1
+    done
+    echo "gateway: stopped"
+  fi
+  rm -f "$pid_file"
+}
+
 # Prints all servers and how to connect; succeeds when one of them leads.
 print_status() {
   local number mode client leads=1 connect=""
@@ -290,6 +344,12 @@ print_status() {
     printf 'server %s  %-15s  %s\n' "$number" "$client" "${mode:-does not serve clients}"
     connect="$connect${connect:+,}$client"
   done
+  if gateway_is_running; then
+    connect="127.0.0.1:$saved_gateway_port"
+    printf 'gateway   %-15s  running\n' "$connect"
+  elif [ -n "$saved_gateway_port" ]; then
+    printf 'gateway   %-15s  not running\n' "127.0.0.1:$saved_gateway_port"
+  fi
   print_consoles
   echo "connect to $connect"
   return "$leads"
@@ -302,7 +362,13 @@ else
   check_given
 fi
 directory="$(CDPATH= cd "$directory" && pwd -P)" || exit 1
+saved_gateway_port="$(cat "$directory/gateway/port" 2> /dev/null)"
+if [ -n "$gateway_port" ] && [ "$gateway_port" != "$saved_gateway_port" ]; then
+  [ "$verb" = start ] || usage "Only start can add a gateway or change its port."
+  ! gateway_is_running || usage "The gateway is running on port $saved_gateway_port: run stop first."
+fi
 if [ "${#numbers[@]}" -eq 0 ]; then
+  [ "$verb" != stop ] || stop_gateway
   numbers=($(existing))
 fi
 for number in "${numbers[@]}"; do
@@ -311,7 +377,7 @@ done
 
 case "$verb" in
   start)
-    start_servers "${numbers[@]}" && await_service "${numbers[@]}" && print_status
+    start_servers "${numbers[@]}" && await_service "${numbers[@]}" && start_gateway && print_status
     ;;
   stop)
     stop_servers "${numbers[@]}"

@@ -33,8 +33,8 @@ class ClusterScriptIT {
     /** Daemons are no children of the test: whatever a failed test has left is ended here. */
     @AfterEach
     void endLeftDaemons() throws IOException {
-        for (int number = 1; number <= SERVERS; number++) {
-            Path file = home().resolve(number + "/server.pid");
+        for (int number = 0; number <= SERVERS; number++) {
+            Path file = home().resolve(number == 0 ? "gateway/gateway.pid" : number + "/server.pid");
             if (Files.exists(file)) {
                 ProcessHandle.of(Long.parseLong(Files.readString(file))).ifPresent(ProcessHandle::destroyForcibly);
             }
@@ -47,7 +47,7 @@ class ClusterScriptIT {
 
     @Test
     void threeServersOnOneMachineByOneCommandSurviveTheLossOfOne() throws Exception {
-        int port = freePorts(4 * SERVERS);
+        int port = freePorts(4 * SERVERS + 1);
         String started = run(
                 0,
                 "start",
@@ -82,7 +82,10 @@ class ClusterScriptIT {
         assertTrue(status.contains("does not serve clients"), status);
         assertEquals(2, count("console [123] ", status), status);
 
-        String back = run(0, "start");
+        String gatewayPort = Integer.toString(port + 4 * SERVERS);
+        String back = run(0, "start", "--gateway-port", gatewayPort);
+        assertTrue(back.contains("connect to 127.0.0.1:" + gatewayPort), back);
+        assertTrue(run(2, "start", "--gateway-port", Integer.toString(port)).contains("run stop first"));
         assertEquals(2, count("server [123]: already running", back), back);
         assertEquals(2, count("server [123] .* follower", back), back);
         try (Client client = Client.connect("127.0.0.1:" + (port + Integer.parseInt(leader) - 1))) {
@@ -91,7 +94,10 @@ class ClusterScriptIT {
         }
         String again = run(0, "restart", leader);
         assertEquals(1, count("server " + leader + ": .*STOPPED", again), again);
-        run(0, "stop", "--client-port", Integer.toString(port));
+        try (Client client = Client.connect("127.0.0.1:" + gatewayPort)) {
+            assertEquals("yes", text(client.zk().getData("/kept", false, null)));
+        }
+        assertTrue(run(0, "stop", "--client-port", Integer.toString(port)).contains("gateway: stopped"));
         assertFalse(Files.exists(home().resolve("1/server.pid")));
         assertTrue(run(2, "start", "--servers", "4").contains("were created with --servers 3"));
         run(1, "status");
@@ -105,6 +111,7 @@ class ClusterScriptIT {
         assertTrue(run(2, "start", "--servers", "many").contains("--servers needs a number"));
         assertTrue(run(2, "start", "--servers", "1").contains("An ensemble needs at least 2 servers"));
         assertTrue(run(2, "start", "now").contains("now is neither an option nor the number of a server"));
+        assertTrue(run(2, "start", "--gateway-port", "70000").contains("needs a port number"));
         assertFalse(Files.exists(home()));
     }
 
