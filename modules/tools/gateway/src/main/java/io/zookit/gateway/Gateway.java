@@ -134,10 +134,20 @@ final class Gateway implements ConnectionHandler {
         lastTickMillis = now;
         clients.removeIf(client -> client.finish(now));
         if (!skippedTick) {
-            clients.forEach(client -> client.tick(now));
+            clients.forEach(client -> tick(client, now));
         }
         long available = members.serving(false) + (options.allowPlainProxy() ? members.serving(true) : 0);
         metrics.publish(clients.size(), bytes, available, members.all());
+    }
+
+    private static void tick(ClientHandler client, long now) {
+        try {
+            client.tick(now);
+        } catch (RuntimeException failure) {
+            // The timers of the other connections must still run.
+            LOG.warn("Closing a client connection after an unexpected failure", failure);
+            client.close();
+        }
     }
 
     /** Applies the result of a query, and rebalances. */

@@ -96,7 +96,6 @@ final class MemberLink implements ByteReceiver {
     public void closed() {
         Upstream listener = upstream;
         if (listener != null) {
-            resumeReading();
             close(false);
             listener.memberClosed();
         }

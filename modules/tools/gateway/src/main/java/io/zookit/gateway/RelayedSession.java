@@ -67,6 +67,8 @@ final class RelayedSession implements Upstream, RelayEffects {
 
     @Override
     public void memberConnected() {
+        // The previous connection may have ended while it was paused.
+        memberReadPaused(false);
         relay.memberConnected(gateway.nowMillis());
     }
 
