@@ -10,6 +10,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +76,15 @@ final class InProcessTransport implements Transport {
     @Override
     public InetSocketAddress listenAt(InetSocketAddress address) {
         return transport.listenAt(address);
+    }
+
+    @Override
+    public void connect(
+            InetSocketAddress address,
+            @Nullable SSLEngine tls,
+            Function<Connection, ByteReceiver> opened,
+            Consumer<Throwable> failed) {
+        transport.connect(address, tls, opened, failed);
     }
 
     @Override

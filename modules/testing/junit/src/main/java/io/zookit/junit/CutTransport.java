@@ -9,6 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /** A transport wrapper that tracks open connections so that a test can close them. */
 final class CutTransport implements Transport {
@@ -48,6 +52,15 @@ final class CutTransport implements Transport {
     @Override
     public InetSocketAddress listenAt(InetSocketAddress address) {
         return transport.listenAt(address);
+    }
+
+    @Override
+    public void connect(
+            InetSocketAddress address,
+            @Nullable SSLEngine tls,
+            Function<Connection, ByteReceiver> opened,
+            Consumer<Throwable> failed) {
+        transport.connect(address, tls, opened, failed);
     }
 
     @Override
