@@ -168,6 +168,13 @@ class SessionMoveTest {
         move(firstPlace, 1);
         create(1, OpCode.CREATE2, "/g");
         assertArrayEquals(original.body(), next().body());
+
+        create(2, OpCode.CREATE, "/g/new");
+        assertEquals(0, next().error());
+        assertEquals(Kind.CLOSE, lastNotice(attempt(firstPlace, 1)));
+        for (String metric : List.of("session_moves", "session_moves_refused", "session_move_recovered_writes")) {
+            ensemble.awaitAnswer(firstPlace, "mntr", "zk_" + metric + "\t1\n");
+        }
     }
 
     @Test

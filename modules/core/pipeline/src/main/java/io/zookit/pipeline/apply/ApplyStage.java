@@ -113,7 +113,7 @@ public final class ApplyStage {
             audit.sessionEnds(header.sessionId(), state.tree().ephemerals(header.sessionId()));
         }
         write.outcome(state.pending().apply(header, txn, trigger));
-        state.history().applied(header, txn, write.outcome());
+        state.history().applied(header, txn, write.recordBytes(), write.outcome());
         statistics.countWritten(txn);
         if (digests.keeps(header.zxid())) {
             digests.add(header.zxid(), state.tree().digest());

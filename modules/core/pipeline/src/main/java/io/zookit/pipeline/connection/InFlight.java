@@ -36,6 +36,8 @@ public final class InFlight {
     private long reservedBytes;
     private long heapBytes;
 
+    private int recordBytes;
+
     /** The log record of the transaction, while {@link #txn} is dropped to save memory. */
     private byte @Nullable [] record;
 
@@ -194,5 +196,14 @@ public final class InFlight {
 
     public void outcome(Outcome applied) {
         outcome = applied;
+    }
+
+    /** Returns the size of the log record, once the transaction has been proposed. */
+    public int recordBytes() {
+        return recordBytes;
+    }
+
+    public void recordBytes(int bytes) {
+        recordBytes = bytes;
     }
 }

@@ -79,7 +79,7 @@ public final class HeapMonitor implements TimedTask {
         }
         nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
         long used = usedBytes();
-        memory.update(used + state.history().writes().bytes(), state.watches().bytes());
+        memory.update(used + state.history().bytes(), state.watches().bytes());
         snapshotBytesMax.accept(memory.snapshotBytesMax());
         state.childLists().availableBytes(memory.cacheBytesMax());
         long headroom = headroomBytes();

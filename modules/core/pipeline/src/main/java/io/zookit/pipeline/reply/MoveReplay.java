@@ -16,7 +16,6 @@ import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.Xid;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -63,12 +62,11 @@ final class MoveReplay {
             fail(connection, Kind.CLOSE, UNKNOWN_OUTCOME);
             return true;
         }
-        List<MoveHistory.Write> executed = writes.after(connection.sessionId(), replay.zxid());
-        if (!replay.advance(
-                executed.isEmpty() ? context.tree().lastZxid() : executed.get(0).zxid(), context)) {
+        MoveHistory.Write executed = writes.next(connection.sessionId(), replay.zxid());
+        if (!replay.advance(executed == null ? context.tree().lastZxid() : executed.zxid(), context)) {
             fail(connection, Kind.LEAVE, "the member no longer has the missed events");
-        } else if (!executed.isEmpty()) {
-            respond(connection, request, executed.get(0));
+        } else if (executed != null) {
+            respond(connection, request, executed);
         } else if (!replay.activate(context)) {
             fail(connection, Kind.CLOSE, "the watches exceed a limit");
         } else {

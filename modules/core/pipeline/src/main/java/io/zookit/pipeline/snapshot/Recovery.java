@@ -219,7 +219,7 @@ public final class Recovery {
                 ByteBuffer record = reader.record();
                 int bytes = record.remaining();
                 LoggedTxn logged = decode(zxid, record);
-                work.add(() -> replay(base, zxid, logged), bytes);
+                work.add(() -> replay(base, zxid, logged, bytes), bytes);
                 replayed.add(bytes);
                 progress.transaction(zxid);
                 requireNothingBetween(previous, zxid);
@@ -255,10 +255,10 @@ public final class Recovery {
         }
     }
 
-    private void replay(Base base, long zxid, LoggedTxn logged) {
+    private void replay(Base base, long zxid, LoggedTxn logged, int recordBytes) {
         long sessionId = logged.header().sessionId();
         Outcome outcome = base.tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
-        base.history.applied(logged.header(), logged.txn(), outcome);
+        base.history.applied(logged.header(), logged.txn(), recordBytes, outcome);
         if (logged.txn() instanceof Txn.CreateSession open) {
             base.sessions.add(sessionId, open.timeoutMillis());
         } else if (logged.txn() instanceof Txn.CloseSession) {

@@ -6,9 +6,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
-import io.zookit.wire.TxnCodec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +44,7 @@ public final class MoveHistory {
     }
 
     /** Records an applied transaction. */
-    public void applied(TxnHeader header, Txn txn, Outcome outcome) {
+    public void applied(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
         long sessionId = header.sessionId();
         int cxid = header.cxid();
         if (txn instanceof Txn.CloseSession) {
@@ -56,7 +54,7 @@ public final class MoveHistory {
             moves.add(sessionId, header.zxid(), cxid, MOVE_BYTES);
         } else if (cxid == RelayConnect.cxid(cxid) && !outcome.failedWith(ErrorCode.SESSION_MOVED)) {
             boolean needsTxn = txn instanceof Txn.Multi || txn.type() == OpCode.RECONFIG;
-            long bytes = needsTxn ? heapBytes(header, txn) : heapBytes(outcome);
+            long bytes = needsTxn ? TxnBytes.of(txn, recordBytes, 0) : heapBytes(outcome);
             writes.add(
                     sessionId, header.zxid(), new Write(header.zxid(), cxid, needsTxn ? txn : OMITTED, outcome), bytes);
         }
@@ -67,10 +65,9 @@ public final class MoveHistory {
         return OUTCOME_BYTES + (path == null ? 0 : 2L * path.length());
     }
 
-    private static long heapBytes(TxnHeader header, Txn txn) {
-        JuteWriter record = new JuteWriter(OUTCOME_BYTES);
-        TxnCodec.write(record, header, txn, null);
-        return TxnBytes.of(txn, record.size(), 0);
+    /** Returns the estimated heap in use. */
+    public long bytes() {
+        return moves.bytes() + writes.bytes();
     }
 
     /** Checks the condition of a move against the applied transactions. Returns its refusal, or {@code null}. */

@@ -174,6 +174,7 @@ public final class OutstandingProposals {
     private void add(InFlight write, int recordBytes, long heapBytes) {
         lastZxid = write.header().zxid();
         proposed.add(write);
+        write.recordBytes(recordBytes);
         write.heapBytes(heapBytes);
         memory.chargeProposal(heapBytes);
         logGrowth.add(recordBytes);

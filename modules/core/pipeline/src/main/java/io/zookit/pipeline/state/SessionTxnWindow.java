@@ -1,10 +1,11 @@
 package io.zookit.pipeline.state;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recent transactions by session, in bounded memory. Two thirds of the memory hold the newest transactions. The rest
@@ -18,7 +19,7 @@ public final class SessionTxnWindow<T> {
     private record Entry<T>(long zxid, T value, long bytes) {}
 
     private static final class Entries<T> {
-        final ArrayDeque<Entry<T>> queue = new ArrayDeque<>(1);
+        final List<Entry<T>> queue = new ArrayList<>(1);
         long knownAfter;
         long bytes;
 
@@ -58,12 +59,14 @@ public final class SessionTxnWindow<T> {
         long shareBytes = thirdBytes / sessions.size();
         for (Iterator<Entries<T>> all = sessions.values().iterator(); all.hasNext(); ) {
             Entries<T> entries = all.next();
-            while (entries.bytes > shareBytes && entries.queue.element().zxid() <= zxid) {
-                Entry<T> oldest = entries.queue.remove();
+            int evicted = 0;
+            while (entries.bytes > shareBytes && entries.queue.get(evicted).zxid() <= zxid) {
+                Entry<T> oldest = entries.queue.get(evicted++);
                 entries.knownAfter = Math.max(entries.knownAfter, oldest.zxid());
                 entries.bytes -= oldest.bytes();
                 bytes -= oldest.bytes();
             }
+            entries.queue.subList(0, evicted).clear();
             if (entries.queue.isEmpty()) {
                 knownAfter = Math.max(knownAfter, entries.knownAfter);
                 all.remove();
@@ -90,16 +93,29 @@ public final class SessionTxnWindow<T> {
 
     /** Returns the retained transactions of a session after a zxid, oldest first. */
     public List<T> after(long sessionId, long zxid) {
-        ArrayDeque<T> found = new ArrayDeque<>();
+        return entriesAfter(sessionId, zxid).stream().map(Entry::value).toList();
+    }
+
+    /** Returns the oldest retained transaction of a session after a zxid, or {@code null}. Takes logarithmic time. */
+    public @Nullable T next(long sessionId, long zxid) {
+        List<Entry<T>> later = entriesAfter(sessionId, zxid);
+        return later.isEmpty() ? null : later.get(0).value();
+    }
+
+    private List<Entry<T>> entriesAfter(long sessionId, long zxid) {
         Entries<T> entries = sessions.get(sessionId);
-        if (entries != null) {
-            Iterator<Entry<T>> newestFirst = entries.queue.descendingIterator();
-            Entry<T> next;
-            while (newestFirst.hasNext() && (next = newestFirst.next()).zxid() > zxid) {
-                found.addFirst(next.value());
+        List<Entry<T>> queue = entries == null ? List.of() : entries.queue;
+        int low = 0;
+        int high = queue.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (queue.get(middle).zxid() <= zxid) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        return List.copyOf(found);
+        return queue.subList(low, queue.size());
     }
 
     /** Returns the estimated heap in use. */

@@ -2,6 +2,7 @@ package io.zookit.pipeline.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -22,6 +23,9 @@ class SessionTxnWindowTest {
         assertFalse(window.isCompleteAfter(1, 4));
         assertFalse(window.isCompleteAfter(2, 900));
         assertEquals(List.of(999L, 1_000L), window.after(2, 998));
+        assertEquals(999L, window.next(2, 998));
+        assertNull(window.next(2, 1_000));
+        assertNull(window.next(3, 5));
     }
 
     @Test
