@@ -70,6 +70,7 @@ import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.TxnCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -241,7 +242,21 @@ public final class PipelineFixture {
     }
 
     public Client connect(long sessionId, byte[] password) {
-        Client client = new Client();
+        return connect(new Client(), sessionId, password);
+    }
+
+    /** Returns a relay that has requested a conditional move. */
+    public Client move(long sessionId) {
+        Client relay = new Client();
+        byte[] password = passwords.password(sessionId);
+        ConnectRequest request = new ConnectRequest(0, 0, TIMEOUT_MILLIS, sessionId, password, false, true);
+        relay.connection
+                .input()
+                .relay(new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(0, 1, 0, false, false)));
+        return connect(relay, sessionId, password);
+    }
+
+    private Client connect(Client client, long sessionId, byte[] password) {
         connects.connect(
                 client.connection,
                 new ConnectRequest(0, 0, TIMEOUT_MILLIS, sessionId, password, true, role.readsOnly()));

@@ -167,7 +167,9 @@ public final class SessionLifecycle {
         long sessionId = request.sessionId();
         ClientConnection connection = connect.connection();
         int token = MoveRecords.conditionalToken(ids.serverByte(), move.attempt());
-        Txn refusal = state.history().refusal(sessionId, move.cursor(), token);
+        Txn refusal = role.fencesSessions()
+                ? state.history().refusal(sessionId, move.cursor(), token)
+                : MoveRecords.UNSUPPORTED;
         String obstacle = obstacle(request, connect, move, token);
         if (refusal != null) {
             refuseMove(connection, sessionId, refusal);
@@ -189,7 +191,7 @@ public final class SessionLifecycle {
     /** Returns why this member cannot continue a relay's connection, or {@code null} if it can. */
     private @Nullable String obstacle(ConnectRequest request, Connect connect, RelayConnect.Move move, int token) {
         long sessionId = request.sessionId();
-        if (!role.fencesSessions() || state.localSessions().find(sessionId) != null) {
+        if (state.localSessions().find(sessionId) != null) {
             return "the reconnects of this session are not logged";
         } else if (move.cursor() > Math.max(state.tree().lastZxid(), role.epochZxid())) {
             return "the member is behind";
@@ -211,6 +213,9 @@ public final class SessionLifecycle {
     private void refuseMove(ClientConnection connection, long sessionId, Txn refusal) {
         if (refusal.equals(MoveRecords.SUPERSEDED)) {
             replies.refuseMove(connection, Kind.CLOSE, "the session has a newer connection");
+        } else if (connection.move() != null && refusal.equals(MoveRecords.UNSUPPORTED)) {
+            // Other members have the same leader, so further attempts would only delay the client's own reconnect.
+            replies.refuseMove(connection, Kind.CLOSE, "the leader does not support moves");
         } else if (connection.move() != null && !refusal.equals(MoveRecords.EXPIRED)) {
             replies.refuseMove(connection, Kind.LEAVE, "the member or its leader cannot rule out a newer connection");
         } else {

@@ -33,8 +33,11 @@ public final class MoveRecords {
     /** Refuses a conditional move, because the session has a newer connection. */
     public static final Txn SUPERSEDED = new Txn.Rejected(ErrorCode.BAD_VERSION.code());
 
-    /** Refuses a conditional move that cannot be checked. Leaders without conditional moves log the same error. */
-    public static final Txn UNVERIFIED = new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code());
+    /** Refuses a conditional move that cannot be checked. */
+    public static final Txn UNVERIFIED = new Txn.Rejected(ErrorCode.BAD_ARGUMENTS.code());
+
+    /** What a leader without conditional moves logs for one. */
+    public static final Txn UNSUPPORTED = new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code());
 
     private MoveRecords() {}
 

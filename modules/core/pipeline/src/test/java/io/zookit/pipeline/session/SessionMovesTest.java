@@ -18,6 +18,8 @@ import io.zookit.session.Session;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayNotice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -271,5 +273,27 @@ class SessionMovesTest {
                 LEARNER, SESSION, PipelineFixture.TIMEOUT_MILLIS, MoveRecords.conditionalToken(2, 1), 4);
 
         assertEquals(MoveRecords.UNVERIFIED, fixture.proposals.queue().element().txn());
+    }
+
+    @Test
+    void aRelayTriesOtherMembersOnlyIfTheLeaderSupportsMoves() {
+        become(Role.FOLLOWING, true);
+        Client first = fixture.move(SESSION);
+        fixture.commitFromLeader(SESSION, fixture.consensus.lastForwarded().cxid(), MoveRecords.UNVERIFIED);
+        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+        Client second = fixture.move(SESSION);
+        fixture.commitFromLeader(
+                SESSION, fixture.consensus.lastForwarded().cxid(), new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code()));
+        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+    }
+
+    @Test
+    void withoutFencingARelayGivesUpAtOnce() {
+        become(Role.FOLLOWING, false);
+        assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
+    }
+
+    private static RelayNotice.Kind notice(Client relay) {
+        return RelayNotice.read(new JuteReader(relay.transport.frames().get(0))).kind();
     }
 }
