@@ -92,8 +92,10 @@ final class MemberTable {
 
     /** Returns whether a session should leave a working member, because that member was removed or the session's home is back. */
     boolean shouldLeave(int number, Member current) {
+        // A member without gateway support may be the leader, under which a move disconnects the client.
         return serving(false) > 0
-                && (!members.contains(current) || (current != home(number) && home(number).goodReports >= 2));
+                && (!members.contains(current)
+                        || (serving(true) == 0 && current != home(number) && home(number).goodReports >= 2));
     }
 
     private Member home(int number) {
