@@ -128,7 +128,12 @@ class GatewayIT {
             for (int i = 0; i < 50; i++) {
                 stalled.add(request(gateway, 200, "/large"));
             }
-            gateway.process().awaitLine("the buffers are full");
+            // Timing decides whether the gateway or the server closes some of them. The limit is a quarter of the heap.
+            Waiting.until(() -> gateway.metric("buffered_bytes") > 1_000_000, gateway.process()::text);
+            for (int i = 0; i < 30; i++) {
+                client.zk().setData("/", null, -1);
+                assertTrue(gateway.metric("buffered_bytes") <= 24 << 20);
+            }
             assertEquals(1_000_000, client.zk().exists("/large", false).getDataLength());
             assertEquals(List.of(), client.arrivedSessionEvents());
         } finally {
