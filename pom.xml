@@ -28,6 +28,7 @@
         <module>modules/lib/ensemble</module>
         <module>modules/lib/disk</module>
         <module>modules/lib/snapshot</module>
+        <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
         <module>modules/lib/history</module>
         <module>modules/lib/tls</module>
@@ -48,6 +49,7 @@
         <module>modules/tools/cli</module>
         <module>modules/tools/shell</module>
         <module>modules/tools/backup</module>
+        <module>modules/tools/gateway</module>
         <module>modules/tools/takeover</module>
         <module>modules/tools/launchers</module>
         <module>modules/testing/tck</module>
@@ -346,6 +348,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-status</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-relay</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -655,7 +662,7 @@
                 <zookit.excludedTests>
                     **/*$*,
                     MutantsTest, RecipeSimulationTest, KeeperSimulationTest, AvailabilitySimulationTest, ExplorerTest,
-                    EachStepTest, recipes/FaultsTest, ZookitEnsembleTest,
+                    GatewaySimulationTest, EachStepTest, recipes/FaultsTest, ZookitEnsembleTest,
                     KeyMatrixTest, KeyFormsTest, netty/SecureConnectionTest, UnixSocketTest,
                     StorageFilesTest, StorageFilesContractTest,
                     EnsembleOnDiskTest, SecureLinksTest,

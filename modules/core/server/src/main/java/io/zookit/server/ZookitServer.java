@@ -137,6 +137,7 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     private void run(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
+        TrustedGateways.check(config, plugins.authSchemes());
         RequiredSchemes.check(config, plugins.authSchemes());
         if (config.secureClientPort().isPresent()) {
             plugins.transport().prepareSecure();
@@ -172,6 +173,7 @@ public final class ZookitServer implements AutoCloseable {
         running.push(pipeline::close);
         running.push(transport::close);
         running.push(pipeline::leaveEnsemble);
+        running.push(pipeline::dismissRelays);
         running.push(storage::closesSoon);
         pipeline.start(
                 new ClientAddresses(identity.clients(), identity.secureClients(), config.clientPortListenBacklog()));

@@ -13,11 +13,13 @@ import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.ensemble.MoveRecords;
+import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayNotice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -246,5 +248,52 @@ class SessionMovesTest {
                 assertTrue(MoveRecords.token(serverByte, counter) < -1_000);
             }
         }
+    }
+
+    @Test
+    void theLeaderRefusesAConditionalMoveBehindAReconnectThatIsOnlyProposed() {
+        become(Role.LEADING, true);
+        int timeout = PipelineFixture.TIMEOUT_MILLIS;
+        fixture.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 1), 0);
+        fixture.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 2), 0);
+        fixture.owners.move(LEARNER + 1, SESSION, timeout, MoveRecords.token(3, 1));
+        fixture.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 3), 0);
+
+        assertEquals(
+                List.of(MOVED, MOVED, MOVED, MoveRecords.SUPERSEDED),
+                fixture.proposals.queue().stream().map(InFlight::txn).toList());
+        assertFalse(fixture.owners.claim(LEARNER, SESSION));
+    }
+
+    @Test
+    void theLeaderRefusesAConditionalMoveFromBeforeItsHistory() {
+        become(Role.LEADING, true);
+        fixture.state.history().moves().unknownUpTo(5);
+        fixture.owners.moveIfLatest(
+                LEARNER, SESSION, PipelineFixture.TIMEOUT_MILLIS, MoveRecords.conditionalToken(2, 1), 4);
+
+        assertEquals(MoveRecords.UNVERIFIED, fixture.proposals.queue().element().txn());
+    }
+
+    @Test
+    void aRelayTriesOtherMembersOnlyIfTheLeaderSupportsMoves() {
+        become(Role.FOLLOWING, true);
+        Client first = fixture.move(SESSION);
+        fixture.commitFromLeader(SESSION, fixture.consensus.lastForwarded().cxid(), MoveRecords.UNVERIFIED);
+        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+        Client second = fixture.move(SESSION);
+        fixture.commitFromLeader(
+                SESSION, fixture.consensus.lastForwarded().cxid(), new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code()));
+        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+    }
+
+    @Test
+    void withoutFencingARelayGivesUpAtOnce() {
+        become(Role.FOLLOWING, false);
+        assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
+    }
+
+    private static RelayNotice.Kind notice(Client relay) {
+        return RelayNotice.read(new JuteReader(relay.transport.frames().get(0))).kind();
     }
 }
