@@ -35,7 +35,11 @@ final class InboundBufferBudget {
     private final LongSupplier clockNanos;
     private final Map<Reader, Progress> finishing = new LinkedHashMap<>();
     private final Set<Reader> waiting = new LinkedHashSet<>();
-    private long bytes;
+    private final Usage usage;
+
+    private static final class Usage {
+        long bytes;
+    }
 
     /**
      * Creates a budget.
@@ -44,8 +48,18 @@ final class InboundBufferBudget {
      * @param clockNanos a monotonic clock
      */
     InboundBufferBudget(long bytesMax, LongSupplier clockNanos) {
+        this(bytesMax, clockNanos, new Usage());
+    }
+
+    private InboundBufferBudget(long bytesMax, LongSupplier clockNanos, Usage usage) {
+        this.usage = usage;
         this.bytesMax = bytesMax;
         this.clockNanos = clockNanos;
+    }
+
+    /** Returns a budget for the same memory, whose connections do not wait behind those of this one. */
+    InboundBufferBudget withSeparateQueue() {
+        return new InboundBufferBudget(bytesMax, clockNanos, usage);
     }
 
     /** A connection with a partially received request. */
@@ -71,16 +85,16 @@ final class InboundBufferBudget {
 
     /** Records allocated memory, or released memory if the argument is negative. */
     void add(long more) {
-        bytes += more;
+        usage.bytes += more;
     }
 
     boolean isFull() {
-        return bytes >= bytesMax;
+        return usage.bytes >= bytesMax;
     }
 
     /** Returns whether reads should be small, because much of the data may have to be retained. */
     boolean isNearlyFull() {
-        return bytes >= bytesMax / 2;
+        return usage.bytes >= bytesMax / 2;
     }
 
     /**
@@ -88,7 +102,7 @@ final class InboundBufferBudget {
      * later.
      */
     boolean mayRead(Reader reader) {
-        boolean fitsReserve = reader.heldBytes() <= SMALL_BYTES && bytes / 2 < bytesMax;
+        boolean fitsReserve = reader.heldBytes() <= SMALL_BYTES && usage.bytes / 2 < bytesMax;
         if (!isFull() || fitsReserve || finishing.containsKey(reader)) {
             waiting.remove(reader);
             return true;
@@ -137,7 +151,7 @@ final class InboundBufferBudget {
             finishing.remove(reader);
             reader.giveUp();
         });
-        long count = FINISHING_MAX - finishing.size() + Math.max(0, bytesMax - bytes) / bytesEach;
+        long count = FINISHING_MAX - finishing.size() + Math.max(0, bytesMax - usage.bytes) / bytesEach;
         List<Reader> next = waiting.stream().limit(count).toList();
         next.forEach(reader -> {
             waiting.remove(reader);

@@ -33,6 +33,7 @@ final class LoopCycleEnd implements Runnable, Executor {
     private final SingleThreadEventLoop loop;
     private final ConnectionHandler handler;
     private final InboundBufferBudget inboundBudget;
+    private final InboundBufferBudget responseBudget;
     private final ReceiveBuffer receiveBuffer;
     private final SharedWriteBuffer piece = new SharedWriteBuffer(this::schedule);
     private final Set<NettyConnection> open = new HashSet<>();
@@ -53,6 +54,7 @@ final class LoopCycleEnd implements Runnable, Executor {
         this.loop = loop;
         this.handler = handler;
         this.inboundBudget = inboundBudget;
+        this.responseBudget = inboundBudget.withSeparateQueue();
         this.receiveBuffer = new ReceiveBuffer(
                 Unpooled.directBuffer(RECEIVE_BYTES, RECEIVE_BYTES),
                 Unpooled.directBuffer(SMALL_RECEIVE_BYTES, SMALL_RECEIVE_BYTES),
@@ -83,9 +85,9 @@ final class LoopCycleEnd implements Runnable, Executor {
         return piece;
     }
 
-    /** Returns the budget for partially received requests. */
-    InboundBufferBudget inboundBudget() {
-        return inboundBudget;
+    /** Returns the budget for partially received requests, or for the responses on an outbound connection. */
+    InboundBufferBudget inboundBudget(boolean outbound) {
+        return outbound ? responseBudget : inboundBudget;
     }
 
     void opened(NettyConnection connection) {
@@ -144,7 +146,7 @@ final class LoopCycleEnd implements Runnable, Executor {
     }
 
     private void scheduleCheck() {
-        if (inboundBudget.isWaitedFor() && !checkScheduled) {
+        if ((inboundBudget.isWaitedFor() || responseBudget.isWaitedFor()) && !checkScheduled) {
             checkScheduled = true;
             var unused = loop.schedule(this::checkBudget, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         }
@@ -152,6 +154,7 @@ final class LoopCycleEnd implements Runnable, Executor {
 
     private void checkBudget() {
         checkScheduled = false;
+        responseBudget.check(RECEIVE_BYTES);
         inboundBudget.check(RECEIVE_BYTES);
         // Schedule the next check here. If the connections that the budget allows to finish their partial requests are
         // idle, no further cycle may run in which to schedule the check.

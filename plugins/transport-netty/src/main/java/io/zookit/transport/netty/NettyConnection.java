@@ -202,7 +202,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     private void countLeft() {
         int now = (incoming == null ? 0 : incoming.leftBytes()) + (tls == null || gone ? 0 : tls.keptBytes());
         if (now != countedBytes) {
-            round.inboundBudget().add(now - countedBytes);
+            round.inboundBudget(outbound).add(now - countedBytes);
             countedBytes = now;
             touch();
         }
@@ -266,7 +266,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             tls.release();
         }
         countLeft();
-        round.inboundBudget().leave(this);
+        round.inboundBudget(outbound).leave(this);
         try {
             if (receiver != null) {
                 receiver.closed();
@@ -313,7 +313,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     /** Returns whether reading may continue: it is not paused, and there is memory for any partial request. */
     private boolean mayRead() {
-        InboundBufferBudget room = round.inboundBudget();
+        InboundBufferBudget room = round.inboundBudget(outbound);
         // Pausing the socket takes two system calls. Most paused clients wait for a response and send nothing, so the
         // socket is paused only after bytes have arrived that cannot be delivered.
         boolean waits = tls == null ? held() && countedBytes > 0 : held() || tls.waits();
