@@ -19,11 +19,9 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-model</artifactId>
         </dependency>
-        <!-- Reads the captured log that the digests are checked against. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
-            <scope>test</scope>
         </dependency>
     </dependencies>
 </project>

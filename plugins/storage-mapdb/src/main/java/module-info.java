@@ -2,6 +2,7 @@
 module io.zookit.storage.mapdb {
     requires io.zookit.disk;
     requires io.zookit.spi;
+    requires io.zookit.wire;
     requires kotlin.stdlib;
     requires mapdb;
     requires org.slf4j;

@@ -1,7 +1,8 @@
-/** The jute encoding, the frames of the client protocol, the messages between servers, and transactions. */
+/** The jute encoding, the frames of the client protocol, the messages between servers, transactions and snapshot blocks. */
 module io.zookit.wire {
     requires transitive io.zookit.model;
     requires static org.jspecify;
 
     exports io.zookit.wire;
+    exports io.zookit.wire.block;
 }

@@ -31,6 +31,25 @@ public interface SnapshotSink {
     void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat);
 
     /**
+     * Returns whether the znodes may be passed to {@link #block} instead of {@link #node}. A snapshot uses only one of
+     * the two methods, and every sink must accept {@link #node}. The result must not change.
+     */
+    default boolean acceptsBlocks() {
+        return false;
+    }
+
+    /**
+     * Receives the next block of znodes, in an encoding that the server writes and loads much faster than single
+     * znodes. A store keeps the blocks unchanged and in order, and detects their corruption. When it reads them into a
+     * sink that does not accept blocks, it decodes them.
+     *
+     * @param block the block from position to limit; valid only during the call
+     */
+    default void block(ByteBuffer block) {
+        throw new UnsupportedOperationException("this snapshot sink does not accept blocks");
+    }
+
+    /**
      * Marks the snapshot as fuzzy: another server implementation may have modified the state while writing the
      * snapshot, so the snapshot does not correspond to a single zxid. Replaying the log from the snapshot's zxid up to
      * the given zxid makes the state consistent. Called before {@link #end}. Snapshots that Zookit takes are never
