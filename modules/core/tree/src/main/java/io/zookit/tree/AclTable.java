@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class AclTable {
     private final Map<List<Acl>, SharedAcl> byValue = new TreeMap<>(AclOrder::compareLists);
 
+    private final IdTable<SharedAcl> byId = new IdTable<>();
+
     /** Caches the last result, because consecutive creates usually have the same ACL. */
     private @Nullable SharedAcl last;
 
@@ -21,6 +23,10 @@ final class AclTable {
         return (last != null && last.list.equals(acl)) || byValue.containsKey(acl);
     }
 
+    SharedAcl get(int id) {
+        return byId.get(id);
+    }
+
     /** Returns the shared copy of an ACL and increments its reference count. */
     SharedAcl use(List<Acl> acl) {
         SharedAcl shared = last;
@@ -30,6 +36,7 @@ final class AclTable {
                 // Reuse the constant, so that access checks can recognize the open ACL by identity.
                 shared = new SharedAcl(acl.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(acl));
                 byValue.put(shared.list, shared);
+                shared.id = byId.add(shared);
                 usage.addAcl(shared.list, 1);
             }
             last = shared;
@@ -43,6 +50,7 @@ final class AclTable {
         shared.uses--;
         if (shared.uses == 0) {
             byValue.remove(shared.list);
+            byId.release(shared.id);
             usage.addAcl(shared.list, -1);
             if (last == shared) {
                 last = null;
@@ -64,7 +72,10 @@ final class AclTable {
         /** The approximate heap of the list, computed once because an ACL can have thousands of entries. */
         final int bytes;
 
-        private int uses;
+        /** The id by which packed leaves refer to this ACL. */
+        int id;
+
+        int uses;
 
         private SharedAcl(List<Acl> list) {
             this.list = list;

@@ -2,6 +2,7 @@ package io.zookit.tree;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +81,7 @@ final class ChangedZnode implements PendingZnode {
     }
 
     static int digest(PendingZnode node) {
-        return node instanceof ChangedZnode changed ? changed.digest : ((Znode) node).digest;
+        return node instanceof ChangedZnode changed ? changed.digest : ((Znode) node).digest();
     }
 
     ChangedZnode gone() {
@@ -101,13 +102,22 @@ final class ChangedZnode implements PendingZnode {
     ChangedZnode withAcl(List<Acl> newAcl, int newAversion) {
         acl = newAcl;
         aversion = newAversion;
-        return this;
+        return withStableData();
     }
 
     ChangedZnode withChildren(int count, int newCversion, long newPzxid) {
         childCount = count;
         cversion = newCversion;
         pzxid = newPzxid;
+        return withStableData();
+    }
+
+    /** Copies the data if it is in the cell of a packed leaf, which an earlier proposal may give to another leaf. */
+    private ChangedZnode withStableData() {
+        if (committed instanceof PackedLeaf && content == committed.content()) {
+            content = Arrays.copyOfRange(content, dataOffset, dataOffset + Math.max(0, dataLength));
+            dataOffset = 0;
+        }
         return this;
     }
 

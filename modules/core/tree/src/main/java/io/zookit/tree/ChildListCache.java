@@ -127,7 +127,7 @@ public final class ChildListCache {
         for (long position = 0; position < ChildTable.END; position = table.after(position)) {
             ChildPage page = table.page(position);
             if (previous == null || page.listIndex == ChildPage.CHANGED) {
-                page.forEach(names::add);
+                page.forEach(table.leaves, names::add);
             } else {
                 names.copy(previous.names, previous.offsets[page.listIndex], previous.offsets[page.listIndex + 1]);
             }

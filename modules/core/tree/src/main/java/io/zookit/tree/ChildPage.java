@@ -1,12 +1,14 @@
 package io.zookit.tree;
 
+import io.zookit.model.Check;
+import io.zookit.tree.HeapUsage.Part;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One page of a {@code ChildTable}: the children whose hashes share a prefix. It is an open-addressing hash table that
- * stores the hashes in a parallel array, so a failed lookup does not have to read the znodes, and neither does moving
- * entries.
+ * One page of a {@code ChildTable}: the children whose hashes share a prefix. It is an open-addressing hash table. A
+ * slot holds the hash of a name, so neither a failed lookup nor moving entries has to read the znodes. The rest of the
+ * slot is the address of a packed leaf, or {@link #OBJECT}.
  */
 final class ChildPage {
     /** The value of {@link #listIndex} for a page that is new or has changed. */
@@ -17,8 +19,12 @@ final class ChildPage {
     /** A full page of this many slots is split instead of enlarged. */
     private static final int SLOTS_MAX = 512;
 
-    /** Set in every stored hash, so that an occupied slot is never 0. */
-    private static final int TAKEN = 1 << NameHash.BITS;
+    private static final long FREE = 0;
+
+    /** Stands for the child at the same index of {@link #objects}. The address of a leaf is always greater. */
+    private static final long OBJECT = 1;
+
+    private static final long ADDRESS_MASK = (1L << LeafStore.ADDRESS_BITS) - 1;
 
     /** The number of leading bits that all hashes in this page share. */
     final int depth;
@@ -26,14 +32,16 @@ final class ChildPage {
     /** The index of this page in the list that {@link ChildListCache} built last, or {@link #CHANGED}. */
     int listIndex = CHANGED;
 
-    private int[] hashes;
-    private @Nullable Znode[] nodes;
+    private long[] slots;
+
+    /** Allocated for the first child that is an object, so the garbage collector need not scan a page of leaves. */
+    private @Nullable Znode @Nullable [] objects;
+
     private int size;
 
-    private ChildPage(int depth, int slots) {
+    private ChildPage(int depth, int slotCount) {
         this.depth = depth;
-        hashes = new int[slots];
-        nodes = new Znode[slots];
+        slots = new long[slotCount];
     }
 
     /** Returns the initial page of a table. */
@@ -41,23 +49,50 @@ final class ChildPage {
         return new ChildPage(0, FIRST_SLOTS);
     }
 
+    private static long entry(int hash, long address) {
+        return (long) hash << LeafStore.ADDRESS_BITS | address;
+    }
+
+    private static long entry(int hash, Znode child) {
+        return entry(hash, child instanceof PackedLeaf leaf ? leaf.address : OBJECT);
+    }
+
+    private static int hash(long entry) {
+        return (int) (entry >>> LeafStore.ADDRESS_BITS);
+    }
+
     int size() {
         return size;
     }
 
     int slots() {
-        return nodes.length;
+        return slots.length;
+    }
+
+    /** Adds the heap of this page, without its children, to a sum. */
+    void count(HeapUsage usage, int count) {
+        usage.add(Part.CHILD_PAGE, count);
+        usage.add(Part.CHILD_SLOT, (long) slots.length * count);
+        if (objects != null) {
+            usage.addReferences(slots.length, count);
+        }
     }
 
     /** Returns the child in a slot, or {@code null} if the slot is free. */
     @Nullable
-    Znode slot(int index) {
-        return nodes[index];
+    Znode slot(int index, LeafStore leaves) {
+        long address = slots[index] & ADDRESS_MASK;
+        return address > OBJECT ? PackedLeaf.at(leaves, address) : object(index);
+    }
+
+    private @Nullable Znode object(int index) {
+        return objects == null ? null : objects[index];
     }
 
     /** Passes each child to a consumer, in slot order. */
-    void forEach(Consumer<Znode> consumer) {
-        for (Znode child : nodes) {
+    void forEach(LeafStore leaves, Consumer<Znode> consumer) {
+        for (int index = 0; index < slots.length; index++) {
+            Znode child = slot(index, leaves);
             if (child != null) {
                 consumer.accept(child);
             }
@@ -66,33 +101,39 @@ final class ChildPage {
 
     /** Finds the child whose name is the characters {@code from} to {@code to} of a path, given the name's hash. */
     @Nullable
-    Znode find(String path, int from, int to, int hash) {
-        int[] taken = hashes;
-        int mask = taken.length - 1;
-        int wanted = hash | TAKEN;
-        for (int index = hash & mask; taken[index] != 0; index = (index + 1) & mask) {
-            if (taken[index] == wanted) {
-                Znode child = nodes[index];
-                if (child != null && child.isNamed(path, from, to)) {
-                    return child;
-                }
+    Znode find(String path, int from, int to, int hash, LeafStore leaves) {
+        for (int index = probe(hash, hash); index >= 0; index = probe(hash, index + 1)) {
+            Znode child = slot(index, leaves);
+            if (child != null && child.isNamed(path, from, to)) {
+                return child;
             }
         }
         return null;
     }
 
-    /** Returns whether a child has the same name as a znode. Reads the znodes only if their hashes are equal. */
-    boolean containsNameOf(Znode node, int hash) {
-        int mask = hashes.length - 1;
-        for (int index = hash & mask; hashes[index] != 0; index = (index + 1) & mask) {
-            if (hashes[index] == (hash | TAKEN)) {
-                Znode child = nodes[index];
-                if (child != null && child.name().equals(node.name())) {
-                    return true;
-                }
+    /** Returns whether the name of any child has a hash. */
+    boolean containsHash(int hash) {
+        return probe(hash, hash) >= 0;
+    }
+
+    /** Returns the first slot with a hash from a start, modulo the number of slots, or -1 if a free slot comes first. */
+    private int probe(int hash, int start) {
+        int mask = slots.length - 1;
+        for (int index = start & mask; slots[index] != FREE; index = (index + 1) & mask) {
+            if (hash(slots[index]) == hash) {
+                return index;
             }
         }
-        return false;
+        return -1;
+    }
+
+    private int indexOf(long entry, @Nullable Znode child) {
+        int index = hash(entry) - 1;
+        do {
+            index = probe(hash(entry), index + 1);
+            Check.state(index >= 0, "a child is not in its page");
+        } while (slots[index] != entry || (child instanceof ZnodeObject && object(index) != child));
+        return index;
     }
 
     /** Returns whether one more child fits. The maximum load factor is three quarters. */
@@ -111,79 +152,112 @@ final class ChildPage {
     }
 
     /** Adds a child. The child must be absent and the page must have a free slot. */
-    void add(Znode child, int hash) {
-        place(child, hash | TAKEN);
+    void add(Znode child, int hash, HeapUsage usage) {
+        place(entry(hash, child), admit(child, usage));
     }
 
-    private void place(Znode child, int taken) {
-        int mask = hashes.length - 1;
-        int index = taken & mask;
-        while (hashes[index] != 0) {
+    /** Replaces a child with another representation of the same znode. */
+    void replace(Znode child, Znode replacement, int hash, HeapUsage usage) {
+        set(indexOf(entry(hash, child), child), entry(hash, replacement), admit(replacement, usage));
+    }
+
+    /** Returns a child if it is an object, and counts the array that the first one needs. */
+    private @Nullable Znode admit(Znode child, HeapUsage usage) {
+        if (child instanceof PackedLeaf) {
+            return null;
+        }
+        usage.addReferences(slots.length, objects == null ? 1 : 0);
+        return child;
+    }
+
+    /** Records that a leaf has moved to another address. */
+    void moved(int hash, long from, long to) {
+        slots[indexOf(entry(hash, from), null)] = entry(hash, to);
+    }
+
+    /** Frees the cells of all leaves. The page is unusable afterward. */
+    void freeLeaves(LeafStore leaves) {
+        for (int index = 0; index < slots.length; index++) {
+            if (slot(index, leaves) instanceof PackedLeaf leaf) {
+                // The slot stays occupied, because the leaves that move meanwhile must still be found.
+                slots[index] = entry(hash(slots[index]), OBJECT);
+                leaves.free(leaf);
+            }
+        }
+    }
+
+    private void place(long entry, @Nullable Znode object) {
+        int mask = slots.length - 1;
+        int index = hash(entry) & mask;
+        while (slots[index] != FREE) {
             index = (index + 1) & mask;
         }
-        hashes[index] = taken;
-        nodes[index] = child;
+        set(index, entry, object);
         size++;
         listIndex = CHANGED;
     }
 
+    private void set(int index, long entry, @Nullable Znode object) {
+        slots[index] = entry;
+        if (objects == null && object != null) {
+            objects = new Znode[slots.length];
+        }
+        if (objects != null) {
+            objects[index] = object;
+        }
+    }
+
     /** Removes a child, which must be present, and shifts later entries back to close the gap. */
     void remove(Znode child, int hash) {
-        int mask = hashes.length - 1;
-        int gap = hash & mask;
-        while (nodes[gap] != child) {
-            if (hashes[gap] == 0) {
-                throw new IllegalStateException("the child " + child.name() + " is not in its page");
-            }
-            gap = (gap + 1) & mask;
-        }
-        for (int index = (gap + 1) & mask; hashes[index] != 0; index = (index + 1) & mask) {
+        int mask = slots.length - 1;
+        int gap = indexOf(entry(hash, child), child);
+        for (int index = (gap + 1) & mask; slots[index] != FREE; index = (index + 1) & mask) {
             // Move the entry into the gap if its probe sequence starts at or before the gap.
-            int home = hashes[index] & mask;
+            int home = hash(slots[index]) & mask;
             if (((index - home) & mask) >= ((index - gap) & mask)) {
-                hashes[gap] = hashes[index];
-                nodes[gap] = nodes[index];
+                set(gap, slots[index], object(index));
                 gap = index;
             }
         }
-        hashes[gap] = 0;
-        nodes[gap] = null;
+        set(gap, FREE, null);
         size--;
         listIndex = CHANGED;
     }
 
     /** Doubles the number of slots. */
-    void grow() {
-        moveTo(slots() * 2);
+    void grow(HeapUsage usage) {
+        resize(slots() * 2, usage);
     }
 
     /** Halves the number of slots repeatedly, while less than an eighth of them are in use. */
-    void shrink() {
-        int slots = slots();
-        while (slots > FIRST_SLOTS && size < slots >>> 3) {
-            slots >>>= 1;
+    void shrink(HeapUsage usage) {
+        int slotCount = slots();
+        while (slotCount > FIRST_SLOTS && size < slotCount >>> 3) {
+            slotCount >>>= 1;
         }
-        if (slots < slots()) {
-            moveTo(slots);
+        if (slotCount < slots()) {
+            resize(slotCount, usage);
         }
     }
 
-    private void moveTo(int slots) {
-        int[] formerHashes = hashes;
-        @Nullable Znode[] formerNodes = nodes;
-        hashes = new int[slots];
-        nodes = new Znode[slots];
-        size = 0;
-        placeAll(formerHashes, formerNodes);
+    private void resize(int slotCount, HeapUsage usage) {
+        ChildPage resized = new ChildPage(depth, slotCount);
+        moveTo(resized, resized, usage);
+        slots = resized.slots;
+        objects = resized.objects;
+        listIndex = CHANGED;
+        count(usage, 1);
     }
 
-    private void placeAll(int[] otherHashes, @Nullable Znode[] otherNodes) {
-        for (int index = 0; index < otherHashes.length; index++) {
-            Znode child = otherNodes[index];
-            if (child != null) {
-                place(child, otherHashes[index]);
+    /** Places the children in other pages by the next bit of their hashes, and subtracts the heap of this page. */
+    private void moveTo(ChildPage low, ChildPage high, HeapUsage usage) {
+        for (int index = 0; index < slots.length; index++) {
+            long entry = slots[index];
+            if (entry != FREE) {
+                (entry << depth < 0 ? high : low).place(entry, object(index));
             }
         }
+        count(usage, -1);
     }
 
     /**
@@ -191,22 +265,20 @@ final class ChildPage {
      *
      * @return the page for bit 0 and the page for bit 1, each with as many slots as this page
      */
-    ChildPage[] split() {
+    ChildPage[] split(HeapUsage usage) {
         ChildPage[] halves = {new ChildPage(depth + 1, slots()), new ChildPage(depth + 1, slots())};
-        for (int index = 0; index < hashes.length; index++) {
-            Znode child = nodes[index];
-            if (child != null) {
-                halves[(hashes[index] >>> (NameHash.BITS - 1 - depth)) & 1].place(child, hashes[index]);
-            }
-        }
+        moveTo(halves[0], halves[1], usage);
+        halves[0].count(usage, 1);
+        halves[1].count(usage, 1);
         return halves;
     }
 
     /** Returns a page that holds the children of this page and of its sibling; the inverse of a split. */
-    ChildPage mergedWith(ChildPage other) {
+    ChildPage mergedWith(ChildPage other, HeapUsage usage) {
         ChildPage merged = new ChildPage(depth - 1, SLOTS_MAX);
-        merged.placeAll(hashes, nodes);
-        merged.placeAll(other.hashes, other.nodes);
+        moveTo(merged, merged, usage);
+        other.moveTo(merged, merged, usage);
+        merged.count(usage, 1);
         return merged;
     }
 }

@@ -41,8 +41,32 @@ final class ChildTable {
     private int descendantCount;
     private long descendantDataBytes;
 
-    ChildTable(@Nullable ChildTable parent) {
+    final LeafStore leaves;
+
+    /** The id in {@link LeafStore#tables}, or 0 until the first packed leaf. */
+    private int id;
+
+    ChildTable(@Nullable ChildTable parent, LeafStore leaves) {
         this.parent = parent;
+        this.leaves = leaves;
+    }
+
+    /** Returns the id by which packed leaves refer to this table. */
+    int id() {
+        if (id == 0) {
+            id = leaves.tables.add(this);
+        }
+        return id;
+    }
+
+    /** Frees the packed leaves and the id of a table that is no longer in the tree. */
+    void release() {
+        for (long position = 0; size > 0 && position < END; position = after(position)) {
+            page(position).freeLeaves(leaves);
+        }
+        if (id != 0) {
+            leaves.tables.release(id);
+        }
     }
 
     /** Returns the number of the children and all their descendants. */
@@ -72,13 +96,13 @@ final class ChildTable {
         return size;
     }
 
-    /** Returns the number of slots in all pages, a measure of the table's memory use. */
-    int slotCount() {
-        int slots = 0;
+    /** Adds the heap of this table, without its children, to a sum. */
+    void count(HeapUsage usage, int count) {
+        usage.add(HeapUsage.Part.CHILD_TABLE, count);
+        usage.addReferences(pages.length, count);
         for (long position = 0; position < END; position = after(position)) {
-            slots += page(position).slots();
+            page(position).count(usage, count);
         }
-        return slots;
     }
 
     /** Returns the number of distinct pages. */
@@ -108,87 +132,53 @@ final class ChildTable {
     /** Passes each child to a consumer, in no particular order. The table must not change during the call. */
     void forEach(Consumer<Znode> consumer) {
         for (long position = 0; position < END; position = after(position)) {
-            page(position).forEach(consumer);
+            page(position).forEach(leaves, consumer);
         }
     }
 
     /** Finds the child whose name is the characters {@code from} to {@code to} of a path, given the name's hash. */
     @Nullable
     Znode find(String path, int from, int to, int hash) {
-        return page(hash).find(path, from, to, hash);
+        return page(hash).find(path, from, to, hash, leaves);
     }
 
-    /** Adds a child, given the hash of its name, and returns the number of new slots. No child with that name may exist. */
-    int add(Znode child, int hash) {
-        nameBytes += child.nameLength();
-        return place(child, hash);
-    }
-
-    /**
-     * Adds the children at the indexes {@code from} (inclusive) to {@code to} (exclusive). The hashes and the name
-     * lengths are passed in so that the znodes need not be read, which would cause a CPU cache miss for each znode.
-     *
-     * @param hashes the hashes of their names
-     * @param totalNameBytes the amount by which {@link #nameBytes} grows
-     * @param usage receives the heap usage of the new slots
-     * @return {@code null}, or a child whose name was already taken, in which case the table must be discarded
-     */
-    @Nullable
-    Znode addAll(Znode[] children, int[] hashes, int from, int to, long totalNameBytes, HeapUsage usage) {
-        nameBytes += totalNameBytes;
-        for (int index = from; index < to; index++) {
-            if (page(hashes[index]).containsNameOf(children[index], hashes[index])) {
-                return children[index];
-            }
-            usage.add(HeapUsage.Part.CHILD_SLOT, place(children[index], hashes[index]));
-        }
-        return null;
-    }
-
-    private int place(Znode child, int hash) {
+    /** Adds a child, given the hash of its name. No child with that name may exist. */
+    void add(Znode child, int hash, HeapUsage usage) {
         ChildPage page = page(hash);
-        int slotsAdded = 0;
         while (!page.hasRoom()) {
-            slotsAdded += page.slots();
             if (page.isLarge() && page.depth < DEPTH_MAX) {
-                split(hash, page);
+                split(hash, page, usage);
                 page = page(hash);
             } else {
-                page.grow();
+                page.grow(usage);
             }
         }
-        page.add(child, hash);
+        page.add(child, hash, usage);
         size++;
-        return slotsAdded;
+        nameBytes += child.nameLength();
     }
 
-    /** Removes a child, given the hash of its name, and returns the number of released slots. The child must be present. */
-    int remove(Znode child, int hash, boolean mayShrink) {
+    /** Removes a child, given the hash of its name. The child must be present. */
+    void remove(Znode child, int hash, boolean mayShrink, HeapUsage usage) {
         ChildPage page = page(hash);
         page.remove(child, hash);
         size--;
         nameBytes -= child.nameLength();
-        int slotsReleased = 0;
         if (mayShrink) {
-            int released;
-            while (page.depth > 0 && (released = merge(hash, page)) > 0) {
-                slotsReleased += released;
+            while (page.depth > 0 && merge(hash, page, usage)) {
                 page = page(hash);
             }
             if (page.depth == 0) {
-                int slots = page.slots();
-                page.shrink();
-                slotsReleased += slots - page.slots();
+                page.shrink(usage);
             }
         }
-        return slotsReleased;
     }
 
-    private void split(int hash, ChildPage page) {
+    private void split(int hash, ChildPage page, HeapUsage usage) {
         if (page.depth == depth) {
-            doublePages();
+            resizePages(depth + 1, usage);
         }
-        ChildPage[] halves = page.split();
+        ChildPage[] halves = page.split(usage);
         int count = 1 << (depth - page.depth);
         int first = firstOf(hash, page.depth);
         for (int index = 0; index < count; index++) {
@@ -196,24 +186,21 @@ final class ChildTable {
         }
     }
 
-    /**
-     * Tries to merge a page with its sibling and returns the number of released slots, or 0 if the pages were not
-     * merged.
-     */
-    private int merge(int hash, ChildPage page) {
+    /** Merges a page with its sibling if they are small enough. Returns whether they are. */
+    private boolean merge(int hash, ChildPage page, HeapUsage usage) {
         int count = 1 << (depth - page.depth + 1);
         int first = firstOf(hash, page.depth - 1);
         ChildPage low = pages[first];
         ChildPage high = pages[first + count / 2];
         if (low.depth != high.depth || !low.fitsWith(high)) {
-            return 0;
+            return false;
         }
-        ChildPage merged = low.mergedWith(high);
+        ChildPage merged = low.mergedWith(high, usage);
         for (int index = 0; index < count; index++) {
             pages[first + index] = merged;
         }
-        halvePages();
-        return low.slots() + high.slots() - merged.slots();
+        halvePages(usage);
+        return true;
     }
 
     /** Returns the index of the first page whose hashes share the given number of leading bits with a hash. */
@@ -221,27 +208,24 @@ final class ChildTable {
         return (int) ((long) hash >>> (NameHash.BITS - bits)) << (depth - bits);
     }
 
-    private void doublePages() {
-        ChildPage[] doubled = new ChildPage[pages.length * 2];
-        for (int index = 0; index < doubled.length; index++) {
-            doubled[index] = pages[index >>> 1];
+    private void resizePages(int newDepth, HeapUsage usage) {
+        ChildPage[] resized = new ChildPage[1 << newDepth];
+        for (int index = 0; index < resized.length; index++) {
+            resized[index] = page((long) index << (NameHash.BITS - newDepth));
         }
-        pages = doubled;
-        depth++;
+        usage.addReferences(pages.length, -1);
+        usage.addReferences(resized.length, 1);
+        pages = resized;
+        depth = newDepth;
     }
 
     /**
      * Halves the page array for as long as no page uses the last index bit. To keep removals cheap, this condition is
      * checked only when the table has few children relative to the array's length.
      */
-    private void halvePages() {
+    private void halvePages(HeapUsage usage) {
         while (depth > 0 && size < pages.length * 8L && isEveryPageDouble()) {
-            ChildPage[] halved = new ChildPage[pages.length / 2];
-            for (int index = 0; index < halved.length; index++) {
-                halved[index] = pages[index * 2];
-            }
-            pages = halved;
-            depth--;
+            resizePages(depth - 1, usage);
         }
     }
 

@@ -42,19 +42,25 @@ public final class DataTree {
         this.options = options;
         changes = new RecentChanges(options.changesBytesMax());
         znodes = new ZnodeStore(options);
-        Znode root = addBuiltIn(null, ZnodePath.ROOT, Acl.OPEN_UNSAFE, 0);
-        Znode zookeeper = addBuiltIn(root, ZnodePath.ZOOKEEPER, Acl.OPEN_UNSAFE, 0);
-        addBuiltIn(zookeeper, ZnodePath.QUOTA, Acl.OPEN_UNSAFE, 0);
-        addConfig(zookeeper);
+        addBuiltIn(ZnodePath.ROOT, Acl.OPEN_UNSAFE, 0);
+        addBuiltIn(ZnodePath.ZOOKEEPER, Acl.OPEN_UNSAFE, 0);
+        addBuiltIn(ZnodePath.QUOTA, Acl.OPEN_UNSAFE, 0);
+        addConfig();
     }
 
-    private Znode addConfig(Znode zookeeper) {
-        return addBuiltIn(zookeeper, ZnodePath.CONFIG, Acl.READ_UNSAFE, -1);
+    private Znode addConfig() {
+        return addBuiltIn(ZnodePath.CONFIG, Acl.READ_UNSAFE, -1);
     }
 
-    private Znode addBuiltIn(@Nullable Znode parent, String path, List<Acl> acl, int aversion) {
+    private Znode addBuiltIn(String path, List<Acl> acl, int aversion) {
         PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, aversion, EphemeralOwner.PERSISTENT, 0);
+        ZnodeObject parent = znodes.directoryToChange(path, Math.max(path.lastIndexOf('/'), 1));
         return znodes.add(parent, path, NO_BYTES, acl, stat, null);
+    }
+
+    /** Returns the salt of the hashes of names: that of the options, or of the blocks from which the tree was loaded. */
+    public long hashSalt() {
+        return znodes.names.salt();
     }
 
     /** Returns the options of this tree. */
@@ -211,11 +217,8 @@ public final class DataTree {
         Znode config = find(ZnodePath.CONFIG);
         if (config == null) {
             // Snapshots from servers that predate reconfiguration lack the config znode, but have its parent.
-            Znode zookeeper = find(ZnodePath.ZOOKEEPER);
-            if (zookeeper == null) {
-                throw new IllegalStateException("the tree has no " + ZnodePath.ZOOKEEPER);
-            }
-            config = addConfig(zookeeper);
+            Check.state(find(ZnodePath.ZOOKEEPER) != null, "the tree has no " + ZnodePath.ZOOKEEPER);
+            config = addConfig();
         }
         znodes.replaceData(config, ZnodePath.CONFIG, text, configVersion, timeMillis, -1);
         listener.dataChanged(ZnodePath.CONFIG, config.acl());
@@ -286,7 +289,7 @@ public final class DataTree {
         String path = create.path();
         int slash = path.lastIndexOf('/');
         int parentLength = Math.max(slash, 1);
-        Znode parent = slash < 0 ? null : znodes.directory(path, parentLength);
+        ZnodeObject parent = slash < 0 ? null : znodes.directoryToChange(path, parentLength);
         if (parent == null) {
             return Outcome.failed(create, path, ErrorCode.NO_NODE);
         }
@@ -312,14 +315,15 @@ public final class DataTree {
     }
 
     /** Replays the creation of an existing znode. Only its ACL and the parent's cversion and pzxid are updated. */
-    private Outcome replayCreate(TxnHeader header, Txn.Create create, Znode existing, Znode parent, int parentLength) {
+    private Outcome replayCreate(
+            TxnHeader header, Txn.Create create, Znode existing, ZnodeObject parent, int parentLength) {
         String path = create.path();
         znodes.setAcl(existing, path, create.acl(), existing.aversion());
         moveChildFactsForward(parent, path, parentLength, create.parentCversion(), header.zxid());
         return Outcome.failed(create, path, ErrorCode.NODE_EXISTS);
     }
 
-    private void moveChildFactsForward(Znode parent, String path, int parentLength, int cversion, long zxid) {
+    private void moveChildFactsForward(ZnodeObject parent, String path, int parentLength, int cversion, long zxid) {
         if (cversion > parent.cversion()) {
             znodes.setChildFacts(parent, path, parentLength, cversion, zxid);
         }
@@ -350,7 +354,7 @@ public final class DataTree {
     private ErrorCode delete(TxnHeader header, String path, TreeListener listener) {
         int slash = path.lastIndexOf('/');
         int parentLength = Math.max(slash, 1);
-        Znode parent = slash < 0 || path.length() == 1 ? null : znodes.directory(path, parentLength);
+        ZnodeObject parent = slash < 0 || path.length() == 1 ? null : znodes.directoryToChange(path, parentLength);
         if (parent == null) {
             return ErrorCode.NO_NODE;
         }
@@ -375,11 +379,11 @@ public final class DataTree {
     private Outcome setData(
             TxnHeader header, Txn.SetData set, TreeListener listener, @Nullable ProposedChange predicted) {
         Znode committed = predicted == null ? null : predicted.now.committed;
-        Znode node = committed == null ? find(set.path()) : committed;
+        Znode node = committed == null || committed.mayHaveMoved() ? find(set.path()) : committed;
         if (node == null) {
             return Outcome.failed(set, set.path(), ErrorCode.NO_NODE);
         }
-        znodes.setData(node, header, set, predicted);
+        node = znodes.setData(node, header, set, predicted);
         changes.add(header.zxid(), RecentChanges.Kind.DATA_CHANGED, set.path(), node.sharedAcl, node.sharedAcl);
         listener.dataChanged(set.path(), node.acl());
         return Outcome.done(set, set.path(), node.stat());
@@ -390,7 +394,7 @@ public final class DataTree {
         if (node == null) {
             return Outcome.failed(setAcl, setAcl.path(), ErrorCode.NO_NODE);
         }
-        znodes.setAcl(node, setAcl.path(), setAcl.acl(), setAcl.aversion());
+        node = znodes.setAcl(node, setAcl.path(), setAcl.acl(), setAcl.aversion());
         return Outcome.done(setAcl, setAcl.path(), node.stat());
     }
 

@@ -33,10 +33,10 @@ final class HeapGrowth {
             addIdentity(growth, path, now, before == null ? 1 : -1);
         }
         if (before != null) {
-            addState(growth, before, -1);
+            addState(growth, path, before, -1);
         }
         if (now.exists) {
-            addState(growth, now, 1);
+            addState(growth, path, now, 1);
             if ((before == null || now.acl() != before.acl()) && !acls.contains(now.acl())) {
                 growth.addAcl(now.acl(), 1);
             }
@@ -45,22 +45,33 @@ final class HeapGrowth {
     }
 
     /**
-     * Adds the heap usage of the components whose size is fixed for the life of a znode: the object, its slots in the
-     * parent's table, its name and its index entry.
+     * Adds the heap usage of the components whose size is fixed for the life of a znode: its slots in the parent's
+     * table and its index entry.
      */
     private static void addIdentity(HeapUsage usage, String path, PendingZnode node, int count) {
-        usage.add(Part.ZNODE, count);
         usage.add(Part.CHILD_SLOT, SLOTS_PER_CHILD * count);
-        usage.addArray(NameBytes.length(path, path.lastIndexOf('/'), path.length()), count);
         if (node.ephemeralOwner() != EphemeralOwner.PERSISTENT) {
             usage.addIndexEntry(path, node.isEphemeral(), count);
         }
     }
 
-    private static void addState(HeapUsage usage, PendingZnode node, int count) {
-        usage.addArray(Math.max(0, node.dataLength()), count);
+    private static void addState(HeapUsage usage, String path, PendingZnode node, int count) {
+        int nameBytes = NameBytes.length(path, path.lastIndexOf('/') + 1, path.length());
+        int dataBytes = Math.max(0, node.dataLength());
+        if (!hasDetails(node) && PackedLeaf.fits(path, dataBytes, node.persistedStat())) {
+            usage.addCell(nameBytes + dataBytes, count);
+            return;
+        }
+        usage.add(Part.ZNODE, count);
+        usage.add(Part.REFERENCE, SLOTS_PER_CHILD * count);
+        usage.addArray(nameBytes + 1L, count);
+        usage.addArray(dataBytes, count);
         usage.add(Part.DETAILS, hasDetails(node) ? count : 0);
-        usage.add(Part.CHILD_TABLE, node.childCount() > 0 ? count : 0);
+        if (node.childCount() > 0) {
+            usage.add(Part.CHILD_TABLE, count);
+            usage.add(Part.CHILD_PAGE, count);
+            usage.addReferences(1, count);
+        }
     }
 
     private static boolean hasDetails(PendingZnode node) {

@@ -34,9 +34,12 @@ final class HeapUsage {
     enum Part {
         ZNODE(72, 88),
         DETAILS(40, 48),
-        /** A child table with its first page, without the slots. */
-        CHILD_TABLE(136, 152),
-        CHILD_SLOT(8, 12),
+        /** A child table with its id, without its array of pages. */
+        CHILD_TABLE(64, 80),
+        /** A page of a child table, without the slots and the array of objects. */
+        CHILD_PAGE(48, 56),
+        CHILD_SLOT(8, 8),
+        REFERENCE(4, 8),
         STRING(24, 32),
         /** An entry in the index of ephemeral, container or TTL znodes. */
         INDEX_ENTRY(64, 96),
@@ -47,7 +50,7 @@ final class HeapUsage {
          * holds these predictions for all of the session's ephemeral znodes at once.
          */
         SESSION_CLOSE(384, 512),
-        ACL(104, 128),
+        ACL(108, 132),
         /** An ACL entry with its id and two strings, without the text of the id. */
         ACL_ENTRY(124, 152);
 
@@ -92,6 +95,17 @@ final class HeapUsage {
                 own[i] += others[i] * count;
             }
         }
+    }
+
+    /** Adds arrays with a given number of references. */
+    void addReferences(int length, int count) {
+        compressedBytes += (long) ARRAY_HEADER_BYTES * count;
+        add(Part.REFERENCE, (long) length * count);
+    }
+
+    /** Adds packed leaves with a given total length of name and data. */
+    void addCell(int contentBytes, int count) {
+        compressedBytes += (long) LeafStore.cellBytes(contentBytes) * count;
     }
 
     /** Adds byte arrays of a given length. */

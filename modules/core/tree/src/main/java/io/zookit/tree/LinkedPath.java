@@ -1,6 +1,7 @@
 package io.zookit.tree;
 
 import io.zookit.model.ZnodePath;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * however long the path is, so traversals and queues hold these and build a string only when they use it. Full paths
  * for all znodes of a chain would take memory quadratic in its depth.
  *
- * <p>Immutable and thread-safe: a znode never modifies the bytes of its name.
+ * <p>Immutable and thread-safe: a znode object never modifies the bytes of its name, and the name of a packed leaf is
+ * copied.
  */
 public final class LinkedPath {
     static final LinkedPath ROOT = new LinkedPath(null, new byte[0], 0, 0, 0);
@@ -36,6 +38,13 @@ public final class LinkedPath {
         byte[] array = child.nameArray();
         int offset = child.nameOffset();
         int length = child.nameLength();
+        return child instanceof PackedLeaf
+                ? child(Arrays.copyOfRange(array, offset, offset + length), 0, length)
+                : child(array, offset, length);
+    }
+
+    /** Returns the path of the child whose name is in a range of an array, which must never be modified. */
+    LinkedPath child(byte[] array, int offset, int length) {
         return new LinkedPath(
                 this, array, offset, bytes + 1 + length, characters + 1 + NameBytes.characters(array, offset, length));
     }

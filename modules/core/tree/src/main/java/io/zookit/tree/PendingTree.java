@@ -375,6 +375,7 @@ public final class PendingTree {
      * @return the result needed for the response
      */
     public Outcome apply(TxnHeader header, Txn txn, TreeListener listener) {
+        clearCaches();
         return tree.apply(header, txn, listener, changes);
     }
 

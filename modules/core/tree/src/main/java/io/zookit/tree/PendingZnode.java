@@ -2,11 +2,13 @@ package io.zookit.tree;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A znode as it will be after all outstanding proposals have been applied. If no proposal affects it, this is the
- * committed {@link Znode} itself, so a lookup allocates nothing. Valid until the next change to the tree or the
+ * committed {@link Znode} itself. Valid until the next change to the tree or the
  * {@link PendingTree}.
  */
 public sealed interface PendingZnode permits Znode, ChangedZnode {
@@ -60,6 +62,11 @@ public sealed interface PendingZnode permits Znode, ChangedZnode {
 
     /** Returns the length of the data, or -1 for null data, which clients can distinguish from empty data. */
     int dataLength();
+
+    /** Returns a copy of the data, or {@code null} for null data. */
+    default byte @Nullable [] copyData() {
+        return dataLength() < 0 ? null : Arrays.copyOfRange(content(), dataOffset(), dataOffset() + dataLength());
+    }
 
     /** Returns the stat in its persisted form. */
     default PersistedStat persistedStat() {

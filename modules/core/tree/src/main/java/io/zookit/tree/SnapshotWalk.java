@@ -1,10 +1,13 @@
 package io.zookit.tree;
 
 import io.zookit.model.Check;
+import io.zookit.wire.block.LeafRecord;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -37,6 +40,9 @@ public final class SnapshotWalk {
      */
     private static final int STEP_BYTES_MAX = 256 << 10;
 
+    /** The length at which the records of sibling leaves are passed on. */
+    private static final int RECORDS_BYTES = 16 << 10;
+
     private final ZnodeStore znodes;
     private final NodeCapture capture;
     private final long zxid;
@@ -58,6 +64,12 @@ public final class SnapshotWalk {
      * walk below such an ancestor share its path.
      */
     private final IdentityHashMap<Znode, LinkedPath> sharedPaths = new IdentityHashMap<>();
+
+    /** The packed leaves of the current page that are marked, but not yet copied. */
+    private final List<PackedLeaf> leaves = new ArrayList<>();
+
+    private final byte[] records =
+            new byte[RECORDS_BYTES + LeafRecord.HEADER_BYTES + LeafRecord.NAME_BYTES_MAX + LeafRecord.DATA_BYTES_MAX];
 
     private int createdSinceStep;
     private long stepBytes;
@@ -135,20 +147,41 @@ public final class SnapshotWalk {
             return 1;
         }
         ChildPage page = children.page(directory.position);
-        for (int slot = 0; slot < page.slots(); slot++) {
-            if (stepBytes >= STEP_BYTES_MAX) {
-                // The next step scans this page again and skips the znodes that are marked.
-                return 1 + page.size();
+        int slot = 0;
+        for (; slot < page.slots() && stepBytes < STEP_BYTES_MAX; slot++) {
+            Znode child = page.slot(slot, znodes.leaves);
+            if (child == null
+                    || child.walkMark() == entered
+                    || (child.walkMark() == captured && child.children() == null)) {
+                continue;
             }
-            Znode child = page.slot(slot);
-            if (child != null
-                    && child.walkMark() != entered
-                    && (child.walkMark() != captured || child.children() != null)) {
+            if (child instanceof PackedLeaf leaf) {
+                leaf.walkMark(captured);
+                leaves.add(leaf);
+            } else {
                 visit(child, directory.path.child(child));
             }
         }
-        directory.position = children.after(directory.position);
+        captureLeaves(directory.path);
+        // After a part of a page, the next step scans the page again and skips the znodes that are marked.
+        if (slot == page.slots()) {
+            directory.position = children.after(directory.position);
+        }
         return 1 + page.size();
+    }
+
+    private void captureLeaves(LinkedPath parent) {
+        for (int next = 0; next < leaves.size(); ) {
+            int first = next;
+            AclTable.SharedAcl acl = leaves.get(first).sharedAcl;
+            int length = 0;
+            while (next < leaves.size() && leaves.get(next).sharedAcl == acl && length < RECORDS_BYTES) {
+                length = leaves.get(next++).copyRecord(records, length);
+            }
+            stepBytes += length;
+            capture.leaves(parent, acl.list, Arrays.copyOf(records, length), next - first);
+        }
+        leaves.clear();
     }
 
     private void visit(Znode node, LinkedPath path) {
@@ -198,14 +231,14 @@ public final class SnapshotWalk {
         }
         Znode ancestor = Objects.requireNonNull(znodes.root(), "root");
         LinkedPath linked = LinkedPath.ROOT;
-        int end = 0;
-        for (int depth = 1; ancestor != node; depth++) {
+        int end = ancestor == node ? length : 0;
+        for (int depth = 1; end < length; depth++) {
             captureOnce(ancestor, linked);
             int start = end + 1;
             int slash = path.indexOf('/', start);
             end = slash < 0 || slash > length ? length : slash;
             ancestor = Objects.requireNonNull(znodes.child(ancestor, path, start, end), "znode on the changed path");
-            linked = depth <= UNSHARED_DEPTH_MAX || ancestor == node
+            linked = depth <= UNSHARED_DEPTH_MAX || end == length
                     ? linked.child(ancestor)
                     : sharedPaths.computeIfAbsent(ancestor, linked::child);
         }

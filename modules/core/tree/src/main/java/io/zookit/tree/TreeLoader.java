@@ -4,62 +4,38 @@ import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
+import io.zookit.wire.block.BlockContent;
+import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.block.Leaves;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Loads a tree from a snapshot. The tree is cleared when the loader is created. It is incomplete and accepts no
- * transactions until {@link #finish}. If loading fails, start over with a new loader. Not thread-safe; used
- * only by the thread that owns the tree.
+ * transactions until {@link #finish}. The methods throw {@link BrokenSnapshotException} if a znode comes before its
+ * parent or twice; then start over with a new loader. Not thread-safe; used only by the thread that owns the tree.
  */
-public final class TreeLoader {
-    /**
-     * The number of children at which a znode counts as a large directory, whose further children are
-     * {@linkplain DeferredChildren deferred}.
-     */
-    static final int LARGE_DIRECTORY_CHILDREN = 1 << 10;
-
-    /**
-     * Deferred children are added to their parents once their number reaches both this value and an eighth of the
-     * tree's znode count. This bounds the heap used to hold them.
-     */
-    static final int DEFERRED_MIN = 1 << 20;
-
-    private static final int DEFERRED_DIVISOR = 8;
-
-    /**
-     * Children are added to their parents in small steps, one after this many further children have been deferred. A
-     * long step would stall the thread that decodes the snapshot.
-     */
-    private static final int LINK_INTERVAL = 1 << 10;
-
+public final class TreeLoader implements BlockContent {
     private final DataTree tree;
     private final ZnodeStore znodes;
-    private final LoadedZnode.Decoder decoder;
-
-    /** Caches the last parent, because snapshots list siblings together. */
-    private String parentPath = "";
-
-    private @Nullable Znode parent;
-
-    private final Map<Znode, DeferredChildren> deferred = new LinkedHashMap<>();
-
-    /** The entry of {@link #deferred} for {@link #parent}, if it has been looked up. */
-    private @Nullable DeferredChildren siblings;
-
-    private int deferredCount;
-    /** The earlier deferred children, which are being added to their parents. */
-    private final Queue<DeferredChildren> linking = new ArrayDeque<>();
 
     TreeLoader(DataTree tree, ZnodeStore znodes) {
         this.tree = tree;
         this.znodes = znodes;
-        this.decoder = new LoadedZnode.Decoder(znodes.acls, tree.options());
+    }
+
+    /** Adopts the salt of a snapshot, so that its siblings fill one child page after another. */
+    @Override
+    public void hashSalt(long salt) {
+        if (salt != 0 && znodes.root() == null) {
+            znodes.names.salt(salt);
+        }
+    }
+
+    @Override
+    public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+        load(path, data, acl, stat);
     }
 
     /**
@@ -67,108 +43,51 @@ public final class TreeLoader {
      *
      * @param path the full path; the root is {@code /} or, in old snapshots, the empty string
      * @param data the data from position to limit, which is copied; {@code null} for null data
-     * @param acl the ACL
-     * @param stat the persisted stat
-     * @throws BrokenSnapshotException if the parent has not been loaded, or a duplicate znode is detected
      */
     public void load(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        add(decoder.decode(path, data, acl, stat));
+        prepare(path, data, acl, stat).run();
     }
 
-    /** Returns the decoder that performs the first half of {@link #load}, possibly on another thread. */
-    public LoadedZnode.Decoder decoder() {
-        return decoder;
+    /** Copies the arguments of {@link #load}, on any thread, and returns the task that loads the znode. */
+    public Runnable prepare(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+        byte[] copy = data == null ? null : new byte[data.remaining()];
+        if (data != null) {
+            data.get(data.position(), copy);
+        }
+        List<Acl> list = List.copyOf(acl);
+        return () -> add(path.isEmpty() ? ZnodePath.ROOT : path, copy, list, stat);
     }
 
-    /** Performs the second half of {@link #load}. Add the znodes in the order in which they were decoded. */
-    public void add(LoadedZnode loaded) {
-        String path = loaded.path;
-        Znode node = loaded.node;
-        if (path.equals(ZnodePath.ROOT)) {
-            if (znodes.root() != null) {
-                throw broken(path, node, "is there twice");
-            }
-            znodes.add(null, path, loaded.nameHash, node, null);
-            return;
+    private void add(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {
+        int slash = path.lastIndexOf('/');
+        boolean isRoot = path.equals(ZnodePath.ROOT);
+        ZnodeObject parent = isRoot || slash < 0 ? null : znodes.directoryToChange(path, Math.max(slash, 1));
+        if (!isRoot && (parent == null || slash + 1 == path.length())) {
+            throw broken(path, stat.czxid(), "comes without its parent");
         }
-        Znode above = parentOf(path, loaded.nameStart - 1);
-        if (above == null || loaded.nameStart == path.length()) {
-            throw broken(path, node, "comes without its parent");
+        if ((parent == null ? znodes.root() : znodes.child(parent, path, slash + 1, path.length())) != null) {
+            throw broken(path, stat.czxid(), "is there twice");
         }
-        // Defer only znodes with a cversion of 0. Such znodes never had children, so they are unlikely to be looked up
-        // as a parent before they are added to their own parent.
-        if (node.cversion() == 0 && above.childCount() >= LARGE_DIRECTORY_CHILDREN) {
-            znodes.addDeferred(above, path, node);
-            defer(above, node, loaded.nameHash);
-        } else if (znodes.child(above, path, loaded.nameStart, path.length()) == null) {
-            znodes.add(above, path, loaded.nameHash, node, null);
-        } else {
-            throw broken(path, node, "is there twice");
-        }
+        znodes.add(parent, path, data, acl, stat, null);
     }
 
-    private void defer(Znode above, Znode child, int hash) {
-        if (siblings == null) {
-            siblings = deferred.computeIfAbsent(above, absent -> new DeferredChildren(above, parentPath));
-        }
-        siblings.add(child, hash);
-        if (++deferredCount >= Math.max(DEFERRED_MIN, znodes.nodeCount() / DEFERRED_DIVISOR)) {
-            startLinking();
-        } else if (deferredCount % LINK_INTERVAL == 0 && !linking.isEmpty()) {
-            linkNext(2 * LINK_INTERVAL);
+    /** Copies leaves into the tree without decoding them. Their digests are computed only if they have none. */
+    @Override
+    public void leaves(Leaves leaves) {
+        String path = leaves.parent().isEmpty() ? ZnodePath.ROOT : leaves.parent();
+        Znode parent = znodes.find(path, path.length());
+        if (parent == null || !znodes.addLeaves(parent, path, leaves)) {
+            BlockContent.super.leaves(leaves);
         }
     }
 
-    private void startLinking() {
-        finishLinking();
-        linking.addAll(deferred.values());
-        deferred.clear();
-        siblings = null;
-        deferredCount = 0;
+    /** Returns the exception for the leaf at an offset, whose name a sibling already has. */
+    static BrokenSnapshotException duplicate(Leaves leaves, int at) {
+        return broken(leaves.path(at), LeafRecord.czxid(leaves.records(), at), "is there twice");
     }
 
-    private void linkNext(int countMax) {
-        DeferredChildren children = linking.element();
-        Znode duplicate = children.link(znodes, countMax);
-        if (duplicate != null) {
-            String directory = children.parentPath.equals(ZnodePath.ROOT) ? "" : children.parentPath;
-            throw broken(directory + "/" + duplicate.name(), duplicate, "is there twice");
-        }
-        if (children.isLinked()) {
-            linking.remove();
-        }
-    }
-
-    private void finishLinking() {
-        while (!linking.isEmpty()) {
-            linkNext(Integer.MAX_VALUE);
-        }
-    }
-
-    private void linkDeferred() {
-        startLinking();
-        finishLinking();
-    }
-
-    private @Nullable Znode parentOf(String path, int slash) {
-        if (slash < 0) {
-            return null;
-        }
-        int length = Math.max(slash, 1);
-        if (parent == null || parentPath.length() != length || !path.startsWith(parentPath)) {
-            parent = znodes.find(path, length);
-            if (parent == null) {
-                linkDeferred();
-                parent = znodes.find(path, length);
-            }
-            parentPath = path.substring(0, length);
-            siblings = null;
-        }
-        return parent;
-    }
-
-    private static BrokenSnapshotException broken(String path, Znode node, String problem) {
-        return new BrokenSnapshotException("znode " + path + " (czxid " + Zxid.text(node.czxid()) + ") " + problem
+    private static BrokenSnapshotException broken(String path, long czxid, String problem) {
+        return new BrokenSnapshotException("znode " + path + " (czxid " + Zxid.text(czxid) + ") " + problem
                 + ": the snapshot is not usable, load an older one");
     }
 
@@ -176,10 +95,9 @@ public final class TreeLoader {
      * Completes the load, after which the tree accepts transactions again.
      *
      * @param zxid the last transaction that the snapshot contains
-     * @throws BrokenSnapshotException if no root was loaded, or a znode was loaded twice
+     * @throws BrokenSnapshotException if no root was loaded
      */
     public void finish(long zxid) {
-        linkDeferred();
         if (znodes.root() == null) {
             throw new BrokenSnapshotException(
                     "the snapshot of " + Zxid.text(zxid) + " has no root znode: it is not usable, load an older one");

@@ -165,10 +165,10 @@ public final class TreeReplacement {
         }
         long ttl = type == OpCode.CREATE_TTL ? EphemeralOwner.ttlMillis(owner) : 0;
         boolean untouched = want.version() == 0 || Quotas.isCounted(path);
-        byte[] data = untouched ? data(want) : null;
+        byte[] data = untouched ? want.copyData() : null;
         ready.add(new Txn.Create(type, path, data, want.acl(), false, ttl, above.cversion()));
         if (!untouched) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, data(want), want.version()));
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, want.copyData(), want.version()));
         }
         if (want.aversion() != 0) {
             ready.add(new Txn.SetAcl(path, want.acl(), want.aversion()));
@@ -177,7 +177,7 @@ public final class TreeReplacement {
 
     private void change(String path, Znode want, PendingZnode is) {
         if (!Quotas.isCounted(path) && (want.version() != is.version() || !sameData(want, is))) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, data(want), want.version()));
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, want.copyData(), want.version()));
         }
         if (want.aversion() != is.aversion() || !want.acl().equals(is.acl())) {
             ready.add(new Txn.SetAcl(path, want.acl(), want.aversion()));
@@ -194,12 +194,6 @@ public final class TreeReplacement {
                                 other.content(),
                                 other.dataOffset(),
                                 other.dataOffset() + other.dataLength()));
-    }
-
-    private static byte @Nullable [] data(PendingZnode node) {
-        return node.dataLength() < 0
-                ? null
-                : Arrays.copyOfRange(node.content(), node.dataOffset(), node.dataOffset() + node.dataLength());
     }
 
     /** Schedules the children of a znode. The steps form a stack, so deletions, pushed last, run before creations. */

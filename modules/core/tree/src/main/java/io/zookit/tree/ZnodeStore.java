@@ -7,7 +7,10 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.tree.HeapUsage.Part;
+import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.block.Leaves;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +40,9 @@ final class ZnodeStore {
     /** The heap of the ephemeral and container znodes, each counted with its own copy of its ACL. */
     final HeapUsage transientUsage = new HeapUsage();
 
-    private final NameHash names;
+    final NameHash names;
+    final LeafStore leaves;
+
     private final boolean digestEnabled;
     private @Nullable Znode root;
     private @Nullable SnapshotWalk walk;
@@ -45,7 +50,7 @@ final class ZnodeStore {
      * Caches the last parent znode (directory) looked up, because consecutive requests often have the same parent. The
      * parent's path is stored as a prefix of a longer string. Cleared whenever a znode is removed.
      */
-    private @Nullable Znode lastDirectory;
+    private @Nullable ZnodeObject lastDirectory;
 
     private String lastDirectoryPath = "";
     private int lastDirectoryLength;
@@ -60,6 +65,7 @@ final class ZnodeStore {
         owners = new OwnerIndex(options.extendedTypes(), usage);
         names = new NameHash(options.hashSalt());
         digestEnabled = options.digestEnabled();
+        leaves = new LeafStore(names, acls, digestEnabled);
     }
 
     long digest() {
@@ -145,7 +151,12 @@ final class ZnodeStore {
             node.walkMark(0);
             ChildTable children = node.children();
             if (children != null) {
-                children.forEach(left::addLast);
+                children.forEach(child -> {
+                    child.walkMark(0);
+                    if (child.children() != null) {
+                        left.addLast(child);
+                    }
+                });
             }
         }
     }
@@ -187,10 +198,17 @@ final class ZnodeStore {
             return last;
         }
         Znode found = findFromRoot(path, length);
-        lastDirectory = found;
+        lastDirectory = found instanceof ZnodeObject object ? object : null;
         lastDirectoryPath = path;
         lastDirectoryLength = length;
         return found;
+    }
+
+    /** Finds a znode like {@link #directory}, for a change of its children. Invalidates the views of packed leaves. */
+    @Nullable
+    ZnodeObject directoryToChange(String path, int length) {
+        Znode found = directory(path, length);
+        return found == null ? null : toObject(found);
     }
 
     /** Finds a znode like {@link #find}, but neither uses nor replaces the cached directory. */
@@ -228,37 +246,114 @@ final class ZnodeStore {
      * @param predicted the prediction made when the change was proposed, or {@code null} if there is none
      */
     Znode add(
-            @Nullable Znode parent,
+            @Nullable ZnodeObject parent,
             String path,
             byte @Nullable [] data,
             List<Acl> acl,
             PersistedStat stat,
             @Nullable ProposedChange predicted) {
-        boolean digested = digestEnabled && NodeDigest.counts(path);
-        boolean ephemeral = owners.isSession(stat.ephemeralOwner());
-        int nameStart = path.lastIndexOf('/') + 1;
-        Znode node = new Znode(stat, path, nameStart, data, ephemeral, digested, acls.use(acl));
-        add(parent, path, names.of(path, nameStart, path.length()), node, predicted);
-        return node;
-    }
-
-    /** Adds a new znode whose ACL is already in the {@link AclTable}. */
-    void add(@Nullable Znode parent, String path, int nameHash, Znode node, @Nullable ProposedChange predicted) {
-        addUnlinked(path, node, predicted);
-        if (parent == null) {
+        int slash = path.lastIndexOf('/');
+        ChildTable siblings = parent == null ? null : childTable(parent, path, slash);
+        Znode node = newZnode(siblings, path, data, acls.use(acl), stat);
+        if (siblings == null) {
             root = node;
         } else {
-            ChildTable siblings = parent.children();
-            if (siblings == null) {
-                siblings = parent.createChildTable(tableContaining(parent, path, path.lastIndexOf('/')), usage);
-            }
-            usage.add(Part.CHILD_SLOT, siblings.add(node, nameHash));
+            siblings.add(node, names.of(path, slash + 1, path.length()), usage);
             siblings.addToTotals(1, node.dataBytes());
         }
+        if (node.isDigested()) {
+            setDigest(node, digest(path, node, predicted));
+        }
+        if (walk != null) {
+            walk.created(node);
+        }
+        node.count(usage, 1);
+        countIfTransient(node, path, 1);
+        owners.add(path, node.ephemeralOwner());
+        nodeCount++;
+        dataBytes += path.length() + node.dataBytes();
         changeCount++;
         if (!quotas.isEmpty()) {
             quotas.changed(path, 1, node.dataBytes());
         }
+        return node;
+    }
+
+    /**
+     * Adds the leaves of a snapshot during a load.
+     *
+     * @return false if they cannot be packed, in which case none was added
+     */
+    boolean addLeaves(Znode parent, String parentPath, Leaves added) {
+        AclTable.SharedAcl acl = acls.use(added.acl());
+        if (!leaves.hasRoom(acl, added.count())) {
+            acls.release(acl);
+            return false;
+        }
+        acl.uses += added.count() - 1;
+        ChildTable table = childTable(toObject(parent), parentPath, parentPath.length());
+        byte[] records = added.records();
+        long addedDataBytes = 0;
+        for (int at = 0; at < records.length; at += LeafRecord.length(records, at)) {
+            PackedLeaf leaf = PackedLeaf.copy(table, records, at, acl);
+            int hash = leaf.nameHash(names);
+            if (table.page(hash).containsHash(hash) && table.find(leaf.name(), 0, leaf.nameLength(), hash) != null) {
+                throw TreeLoader.duplicate(added, at);
+            }
+            table.add(leaf, hash, usage);
+            if (!digestEnabled || leaf.digest() == 0) {
+                leaf.digest(digestEnabled ? nodeDigest.of(added.path(at), leaf) : 0);
+            }
+            digest += Integer.toUnsignedLong(leaf.digest());
+            leaf.count(usage, 1);
+            addedDataBytes += leaf.dataBytes();
+        }
+        table.addToTotals(added.count(), addedDataBytes);
+        nodeCount += added.count();
+        dataBytes += records.length + added.count() * (added.parent().length() + 1L - LeafRecord.HEADER_BYTES);
+        return true;
+    }
+
+    /** Creates a znode for a table, or the root, as a packed leaf if possible. */
+    private Znode newZnode(
+            @Nullable ChildTable table,
+            String path,
+            byte @Nullable [] data,
+            AclTable.SharedAcl acl,
+            PersistedStat stat) {
+        if (table != null && PackedLeaf.fits(path, data == null ? 0 : data.length, stat) && leaves.hasRoom(acl, 1)) {
+            return PackedLeaf.create(table, path, data, acl, stat);
+        }
+        boolean digested = digestEnabled && NodeDigest.counts(path);
+        return new ZnodeObject(stat, path, data, owners.isSession(stat.ephemeralOwner()), digested, acl);
+    }
+
+    /** Returns a znode as an object, which replaces it if it is a packed leaf. */
+    private ZnodeObject toObject(Znode node) {
+        if (node instanceof ZnodeObject object) {
+            return object;
+        }
+        ZnodeObject object = new ZnodeObject(
+                node.persistedStat(), node.name(), node.copyData(), false, digestEnabled, node.sharedAcl);
+        replace((PackedLeaf) node, object);
+        return object;
+    }
+
+    /** Replaces a packed leaf with an object or a cell of another size, which takes over its digest and walk mark. */
+    private void replace(PackedLeaf leaf, Znode replacement) {
+        int hash = leaf.nameHash(names);
+        leaf.table().page(hash).replace(leaf, replacement, hash, usage);
+        replacement.digest(leaf.digest());
+        replacement.walkMark(leaf.walkMark());
+        replacement.count(usage, 1);
+        leaf.count(usage, -1);
+        leaves.free(leaf);
+    }
+
+    /** Returns the child table of the znode at the first {@code length} characters of a path, creating it if necessary. */
+    private ChildTable childTable(ZnodeObject parent, String path, int length) {
+        ChildTable table = parent.children();
+        return table != null ? table : parent.createChildTable(tableContaining(parent, path, length), leaves, usage);
     }
 
     /**
@@ -276,43 +371,38 @@ final class ZnodeStore {
         return Objects.requireNonNull(parent, "parent").children();
     }
 
-    /** Counts a new znode below a parent that already has children. {@link #linkAll} must add it to the parent later. */
-    void addDeferred(Znode parent, String path, Znode node) {
-        addUnlinked(path, node, null);
-        Objects.requireNonNull(parent.children(), "children").addToTotals(1, node.dataBytes());
-    }
-
-    /** Updates the digest, the counters and the indexes for a new znode, but does not add it to its parent. */
-    private void addUnlinked(String path, Znode node, @Nullable ProposedChange predicted) {
-        if (node.isDigested()) {
-            setDigest(node, digest(path, node, predicted));
-        }
-        if (walk != null) {
-            walk.created(node);
-        }
-        node.count(usage, 1);
-        countIfTransient(node, path, 1);
-        owners.add(path, node.ephemeralOwner());
-        nodeCount++;
-        dataBytes += path.length() + node.dataBytes();
-    }
-
-    /** Adds znodes from {@link #addDeferred} to a parent that already has children; see {@link ChildTable#addAll}. */
-    @Nullable
-    Znode linkAll(Znode parent, Znode[] children, int[] hashes, int from, int to, long nameBytes) {
-        return Objects.requireNonNull(parent.children(), "children")
-                .addAll(children, hashes, from, to, nameBytes, usage);
-    }
-
     /**
      * Removes a znode and its descendants. The znode can have descendants only when a transaction is replayed onto a
      * tree that already contains later changes.
      */
-    void remove(Znode parent, String path, Znode node) {
+    void remove(ZnodeObject parent, String path, Znode node) {
         forget(node, path);
         forEachBelow(node, path, this::forget);
         lastDirectory = null;
         parent.removeChild(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), walk == null, usage);
+        if (node instanceof PackedLeaf leaf) {
+            leaves.free(leaf);
+        } else if (node.children() != null) {
+            dropDescendants((ZnodeObject) node);
+        }
+        acls.release(node.sharedAcl);
+    }
+
+    private void dropDescendants(ZnodeObject top) {
+        Deque<ZnodeObject> left = new ArrayDeque<>(List.of(top));
+        while (!left.isEmpty()) {
+            ZnodeObject directory = left.removeLast();
+            List<AclTable.SharedAcl> used = new ArrayList<>();
+            Objects.requireNonNull(directory.children(), "children").forEach(child -> {
+                used.add(child.sharedAcl);
+                if (child.children() != null) {
+                    left.addLast((ZnodeObject) child);
+                }
+            });
+            // A cell refers to its ACL until it is freed.
+            directory.dropChildren();
+            used.forEach(acls::release);
+        }
     }
 
     private void forget(Znode node, String path) {
@@ -321,7 +411,6 @@ final class ZnodeStore {
             walk.removed(node);
         }
         owners.remove(path, node.ephemeralOwner());
-        acls.release(node.sharedAcl);
         node.count(usage, -1);
         countIfTransient(node, path, -1);
         nodeCount--;
@@ -338,18 +427,20 @@ final class ZnodeStore {
      * Replaces the data and updates the version, mzxid and mtime.
      *
      * @param predicted the prediction made when the change was proposed, or {@code null} if there is none
+     * @return the znode, of which the given view may no longer be valid
      */
-    void setData(Znode node, TxnHeader header, Txn.SetData set, @Nullable ProposedChange predicted) {
+    Znode setData(Znode before, TxnHeader header, Txn.SetData set, @Nullable ProposedChange predicted) {
         String path = set.path();
-        int bytesBefore = node.dataBytes();
+        int bytesBefore = before.dataBytes();
         changeCount++;
-        replaceData(node, path, set.data(), header.zxid(), header.timeMillis(), set.version());
+        Znode node = replaceData(before, path, set.data(), header.zxid(), header.timeMillis(), set.version());
         if (node.isDigested()) {
             setDigest(node, digest(path, node, predicted));
         }
         if (!quotas.isEmpty()) {
             quotas.changed(path, 0, node.dataBytes() - bytesBefore);
         }
+        return node;
     }
 
     /** Replaces the data without changing the stat. Used for data that the tree maintains itself. */
@@ -360,22 +451,39 @@ final class ZnodeStore {
     /**
      * Replaces the data without updating the digest. Znodes that the server writes itself are excluded from the digest.
      */
-    void replaceData(Znode node, String path, byte @Nullable [] data, long zxid, long timeMillis, int version) {
+    Znode replaceData(Znode node, String path, byte @Nullable [] data, long zxid, long timeMillis, int version) {
         beforeChange(node, path, path.length());
         int bytesBefore = node.dataBytes();
-        boolean isTransient = isTransient(node);
-        countArrays(node, isTransient, -1);
-        node.setData(data, zxid, timeMillis, version);
-        countArrays(node, isTransient, 1);
-        int bytesAdded = node.dataBytes() - bytesBefore;
+        Znode now = node;
+        if (node instanceof ZnodeObject object) {
+            boolean isTransient = isTransient(node);
+            countArrays(object, isTransient, -1);
+            object.setData(data, zxid, timeMillis, version);
+            countArrays(object, isTransient, 1);
+        } else if (node instanceof PackedLeaf leaf && !leaf.overwrite(data, zxid, timeMillis, version)) {
+            PersistedStat stat = new PersistedStat(
+                    leaf.czxid(),
+                    zxid,
+                    leaf.ctime(),
+                    timeMillis,
+                    version,
+                    0,
+                    0,
+                    EphemeralOwner.PERSISTENT,
+                    leaf.czxid());
+            now = newZnode(leaf.table(), path, data, leaf.sharedAcl, stat);
+            replace(leaf, now);
+        }
+        int bytesAdded = now.dataBytes() - bytesBefore;
         dataBytes += bytesAdded;
-        ChildTable siblings = bytesAdded == 0 ? null : tableContaining(node, path, path.length());
+        ChildTable siblings = bytesAdded == 0 ? null : tableContaining(now, path, path.length());
         if (siblings != null) {
             siblings.addToTotals(0, bytesAdded);
         }
+        return now;
     }
 
-    private void countArrays(Znode node, boolean isTransient, int count) {
+    private void countArrays(ZnodeObject node, boolean isTransient, int count) {
         node.countArrays(usage, count);
         if (isTransient) {
             node.countArrays(transientUsage, count);
@@ -388,19 +496,20 @@ final class ZnodeStore {
     }
 
     private void countIfTransient(Znode node, String path, int count) {
-        if (isTransient(node)) {
+        if (node instanceof ZnodeObject object && isTransient(node)) {
             transientUsage.add(Part.ZNODE, count);
             transientUsage.add(Part.DETAILS, count);
             transientUsage.addIndexEntry(path, node.isEphemeral(), count);
-            node.countArrays(transientUsage, count);
+            object.countArrays(transientUsage, count);
             if (node.acl() != Acl.OPEN_UNSAFE) {
                 transientUsage.addAclEstimate(node.sharedAcl.bytes, count);
             }
         }
     }
 
-    /** Replaces the ACL and the aversion. */
-    void setAcl(Znode node, String path, List<Acl> acl, int aversion) {
+    /** Replaces the ACL and the aversion. Returns the znode, of which the given view may no longer be valid. */
+    Znode setAcl(Znode before, String path, List<Acl> acl, int aversion) {
+        ZnodeObject node = toObject(before);
         beforeChange(node, path, path.length());
         changeCount++;
         AclTable.SharedAcl former = node.sharedAcl;
@@ -410,6 +519,7 @@ final class ZnodeStore {
         acls.release(former);
         factsChange(node, 0, 0, aversion ^ node.aversion());
         node.setAversion(aversion, usage);
+        return node;
     }
 
     /**
@@ -417,7 +527,7 @@ final class ZnodeStore {
      *
      * @param path a string whose first {@code length} characters are the znode's path
      */
-    void setChildFacts(Znode node, String path, int length, int cversion, long pzxid) {
+    void setChildFacts(ZnodeObject node, String path, int length, int cversion, long pzxid) {
         if (cversion == node.cversion() && pzxid == node.pzxid()) {
             return;
         }
@@ -436,7 +546,7 @@ final class ZnodeStore {
 
     private void factsChange(Znode node, long pzxidBits, int cversionBits, int aversionBits) {
         if (node.isDigested()) {
-            setDigest(node, nodeDigest.afterStatChange(node.digest, pzxidBits, cversionBits, aversionBits));
+            setDigest(node, nodeDigest.afterStatChange(node.digest(), pzxidBits, cversionBits, aversionBits));
         }
     }
 
@@ -445,8 +555,8 @@ final class ZnodeStore {
     }
 
     private void setDigest(Znode node, int now) {
-        digest += Integer.toUnsignedLong(now) - Integer.toUnsignedLong(node.digest);
-        node.digest = now;
+        digest += Integer.toUnsignedLong(now) - Integer.toUnsignedLong(node.digest());
+        node.digest(now);
     }
 
     /** A znode with its path, as an entry in the work list of a traversal. */

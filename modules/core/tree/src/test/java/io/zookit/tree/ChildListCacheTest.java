@@ -89,7 +89,7 @@ class ChildListCacheTest extends DataTreeFixture {
         createDirectory("/a", 1000);
         Znode node = tree.find("/a");
         byte[][] first = cache.names(node);
-        List<String> before = node.childNames();
+        List<String> before = List.copyOf(node.childNames());
         apply(++zxid, set("/a/child-1", 1));
         assertSame(first, cache.names(node));
 
@@ -131,7 +131,7 @@ class ChildListCacheTest extends DataTreeFixture {
         ChildListCache cache = new ChildListCache(400, 1 << 20);
         createDirectory("/a", 30);
         cache.names(tree.find("/a"));
-        tree.find("/a").childNames().forEach(name -> apply(++zxid, delete("/a/" + name)));
+        List.copyOf(tree.find("/a").childNames()).forEach(name -> apply(++zxid, delete("/a/" + name)));
         apply(++zxid, delete("/a"));
         createDirectory("/a", 20);
         assertEquals(20, decode(cache.names(tree.find("/a"))).size());

@@ -23,11 +23,20 @@ class ChildTableTest {
     private static final PersistedStat STAT = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
 
     private final AclTable acls = new AclTable();
-    private final ChildTable table = new ChildTable(null);
     private final NameHash names = new NameHash(7);
+    private final ChildTable table = new ChildTable(null, new LeafStore(names, acls, false));
+    private final HeapUsage usage = new HeapUsage();
+
+    private int slotCount() {
+        int slots = 0;
+        for (long position = 0; position < ChildTable.END; position = table.after(position)) {
+            slots += table.page(position).slots();
+        }
+        return slots;
+    }
 
     private Znode node(String name) {
-        return new Znode(STAT, name, 0, null, false, false, acls.use(Acl.OPEN_UNSAFE));
+        return new ZnodeObject(STAT, name, null, false, false, acls.use(Acl.OPEN_UNSAFE));
     }
 
     private int hash(String name) {
@@ -39,7 +48,7 @@ class ChildTableTest {
     }
 
     private void remove(Znode child, boolean mayShrink) {
-        table.remove(child, hash(child.name()), mayShrink);
+        table.remove(child, hash(child.name()), mayShrink, usage);
     }
 
     private Set<String> listed() {
@@ -49,7 +58,7 @@ class ChildTableTest {
     }
 
     private void add(Znode child) {
-        table.add(child, hash(child.name()));
+        table.add(child, hash(child.name()), usage);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -93,12 +102,12 @@ class ChildTableTest {
             children.add(child);
             add(child);
         }
-        assertTrue(table.slotCount() >= 20_000, "slots: " + table.slotCount());
-        assertTrue(table.slotCount() <= 60_000, "slots: " + table.slotCount());
+        assertTrue(slotCount() >= 20_000, "slots: " + slotCount());
+        assertTrue(slotCount() <= 60_000, "slots: " + slotCount());
         for (Znode child : children.subList(0, 19_990)) {
             remove(child, true);
         }
-        assertTrue(table.slotCount() <= 512, "slots: " + table.slotCount());
+        assertTrue(slotCount() <= 512, "slots: " + slotCount());
         for (int i = 19_990; i < 20_000; i++) {
             assertNotNull(find("child-" + i));
         }
@@ -112,15 +121,15 @@ class ChildTableTest {
             children.add(child);
             add(child);
         }
-        int grown = table.slotCount();
+        int grown = slotCount();
         for (Znode child : children.subList(0, 3000)) {
             remove(child, false);
         }
-        assertEquals(grown, table.slotCount());
+        assertEquals(grown, slotCount());
         for (Znode child : children.subList(3000, 4999)) {
             remove(child, true);
         }
-        assertTrue(table.slotCount() < grown / 3, "slots: " + table.slotCount());
+        assertTrue(slotCount() < grown / 3, "slots: " + slotCount());
         assertEquals(Set.of("child-4999"), listed());
     }
 
@@ -142,14 +151,14 @@ class ChildTableTest {
         for (int i = 0; i < 2000; i++) {
             Znode child = node("n" + i);
             children.add(child);
-            table.add(child, 77);
+            table.add(child, 77, usage);
         }
         for (Znode child : children) {
             String name = child.name();
             assertEquals(child, table.find(name, 0, name.length(), 77));
         }
         for (Znode child : children) {
-            table.remove(child, 77, true);
+            table.remove(child, 77, true, usage);
         }
         assertEquals(0, table.size());
         assertEquals(Set.of(), listed());
@@ -177,7 +186,7 @@ class ChildTableTest {
                 ChildPage page = table.page(position);
                 position = table.after(position);
                 for (int slot = 0; slot < page.slots(); slot++) {
-                    Znode child = page.slot(slot);
+                    Znode child = page.slot(slot, table.leaves);
                     if (child != null) {
                         assertTrue(met.add(child.name()), "twice: " + child.name());
                     }

@@ -57,7 +57,8 @@ class NameBytesTest {
     void ofAnyLengthShareOneArrayWithTheData(int length) {
         String path = "/" + "n".repeat(length);
         PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
-        Znode node = new Znode(stat, path, 1, new byte[] {5, 6}, false, false, new AclTable().use(Acl.OPEN_UNSAFE));
+        ZnodeObject node =
+                new ZnodeObject(stat, path, new byte[] {5, 6}, false, false, new AclTable().use(Acl.OPEN_UNSAFE));
         assertEquals(path.substring(1), node.name());
         assertArrayEquals(new byte[] {5, 6}, data(node));
 
@@ -74,7 +75,8 @@ class NameBytesTest {
     @CsvSource({"100,true", "99,true", "69,true", "68,false", "101,false"})
     void stayInTheirArrayWhenNewDataFitsAndLeavesLittleUnused(int length, boolean stays) {
         PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
-        Znode node = new Znode(stat, "/a", 1, new byte[100], false, false, new AclTable().use(Acl.OPEN_UNSAFE));
+        ZnodeObject node =
+                new ZnodeObject(stat, "/a", new byte[100], false, false, new AclTable().use(Acl.OPEN_UNSAFE));
         node.walkMark(31);
         byte[] before = node.content();
         byte[] next = new byte[length];
@@ -90,7 +92,7 @@ class NameBytesTest {
     void areAloneInTheirArrayWhenTheDataIsLong() {
         byte[] data = new byte[1024];
         PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
-        Znode node = new Znode(stat, "/a/b", 3, data, false, false, new AclTable().use(Acl.OPEN_UNSAFE));
+        ZnodeObject node = new ZnodeObject(stat, "/a/b", data, false, false, new AclTable().use(Acl.OPEN_UNSAFE));
         assertSame(data, node.content());
         assertEquals(0, node.dataOffset());
         assertEquals(1024, node.dataLength());

@@ -1,6 +1,7 @@
 package io.zookit.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -49,7 +50,7 @@ class PendingTreeTest {
     @Test
     void withoutPendingChangesTheViewEqualsTheTree() {
         both(1, create("/a", 1, false));
-        assertSame(tree.find("/a"), pending.find("/a"));
+        assertCommitted(tree.find("/a"), pending.find("/a"));
         assertNull(pending.find("/b"));
         assertEquals(tree.digest(), pending.digest());
         assertEquals(List.of(), pending.ephemerals(SESSION));
@@ -87,7 +88,7 @@ class PendingTreeTest {
         assertEquals(1, pending.find("/a").version());
         assertEquals(digest, pending.digest());
         commit(2, second);
-        assertSame(tree.find("/a"), pending.find("/a"));
+        assertCommitted(tree.find("/a"), pending.find("/a"));
         assertEquals(digest, tree.digest());
     }
 
@@ -122,7 +123,7 @@ class PendingTreeTest {
         pending.add(header(2), set("/a", 1));
         commit(1, first);
         pending.rollback(mark);
-        assertSame(tree.find("/a"), pending.find("/a"));
+        assertCommitted(tree.find("/a"), pending.find("/a"));
         assertEquals(tree.digest(), pending.digest());
     }
 
@@ -198,7 +199,7 @@ class PendingTreeTest {
         pending.add(header(2), delete("/e"));
         pending.add(header(3), create("/f", 2, true));
         pending.clear();
-        assertSame(tree.find("/e"), pending.find("/e"));
+        assertCommitted(tree.find("/e"), pending.find("/e"));
         assertNull(pending.find("/f"));
         assertEquals(List.of("/e"), pending.ephemerals(SESSION));
         assertEquals(tree.digest(), pending.digest());
@@ -221,5 +222,9 @@ class PendingTreeTest {
         pending.add(header(1), create("/a", 1, false));
         pending.add(header(2), create("/a/b", 1, false));
         assertThrows(IllegalStateException.class, () -> pending.add(header(3), delete("/a")));
+    }
+
+    private static void assertCommitted(Znode expected, PendingZnode found) {
+        assertEquals(TreeModel.of(expected), TreeModel.of(assertInstanceOf(Znode.class, found)));
     }
 }

@@ -57,7 +57,7 @@ class TreeLoaderTest {
 
     @Test
     void largeDirectoriesLoadLikeTheyWereCreated() {
-        int children = 20 * TreeLoader.LARGE_DIRECTORY_CHILDREN;
+        int children = 20_480;
         TreeLoader loader = tree.startLoad();
         loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
         loader.load("/a", null, Acl.OPEN_UNSAFE, STAT);
@@ -88,35 +88,6 @@ class TreeLoaderTest {
         assertEquals(0, tree.changeCount());
     }
 
-    /** The load ends, or needs a deferred parent, while earlier children are still being added to their parents. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void childrenThatAreLinkedInStepsAreAllFound(boolean needsDeferredParent) {
-        int children = TreeLoader.DEFERRED_MIN / 2 + 100_000;
-        TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        for (String directory : List.of("/a", "/b")) {
-            loader.load(directory, null, Acl.OPEN_UNSAFE, STAT);
-            for (int i = 0; i < children; i++) {
-                loader.load(directory + "/" + i, null, Acl.OPEN_UNSAFE, LEAF);
-            }
-        }
-        if (needsDeferredParent) {
-            loader.load("/b/5000/child", null, Acl.OPEN_UNSAFE, LEAF);
-        }
-        loader.finish(1);
-
-        for (String directory : List.of("/a", "/b")) {
-            long nameBytes = 0;
-            for (int i = 0; i < children; i++) {
-                nameBytes += tree.find(directory + "/" + i).name().length();
-            }
-            assertEquals(children, tree.find(directory).childCount());
-            assertEquals(nameBytes, tree.find(directory).childNameBytes());
-        }
-        assertEquals(needsDeferredParent ? 1 : 0, tree.find("/b/5000").childCount());
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 511, 512, 5_000})
     void dataIsCopiedFromItsBuffer(int length) {
@@ -125,9 +96,9 @@ class TreeLoaderTest {
         byte[] expected = Arrays.copyOfRange(bytes, 2, 2 + length);
         TreeLoader loader = tree.startLoad();
         loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        LoadedZnode loaded = loader.decoder().decode("/name", ByteBuffer.wrap(bytes, 2, length), Acl.OPEN_UNSAFE, LEAF);
+        Runnable load = loader.prepare("/name", ByteBuffer.wrap(bytes, 2, length), Acl.OPEN_UNSAFE, LEAF);
         Arrays.fill(bytes, (byte) 0);
-        loader.add(loaded);
+        load.run();
         loader.finish(1);
 
         assertArrayEquals(expected, TreeModel.data(tree.find("/name")));
@@ -139,11 +110,11 @@ class TreeLoaderTest {
     void aDuplicateInALargeDirectoryIsRejected(String path) {
         TreeLoader loader = tree.startLoad();
         loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        for (int i = 0; i < 3 * TreeLoader.LARGE_DIRECTORY_CHILDREN; i++) {
+        for (int i = 0; i < 3_000; i++) {
             loader.load("/" + i, null, Acl.OPEN_UNSAFE, LEAF);
         }
-        loader.load(path, null, Acl.OPEN_UNSAFE, LEAF);
-        BrokenSnapshotException thrown = assertThrows(BrokenSnapshotException.class, () -> loader.finish(1));
+        BrokenSnapshotException thrown =
+                assertThrows(BrokenSnapshotException.class, () -> loader.load(path, null, Acl.OPEN_UNSAFE, LEAF));
         assertTrue(thrown.getMessage().startsWith("znode " + path + " "), thrown.getMessage());
     }
 

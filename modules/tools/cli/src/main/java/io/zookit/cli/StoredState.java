@@ -14,6 +14,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
+import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeLoader;
@@ -22,6 +23,9 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WireFormatException;
+import io.zookit.wire.block.BlockContent;
+import io.zookit.wire.block.BlockEncoder;
+import io.zookit.wire.block.Leaves;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,7 +208,7 @@ final class StoredState {
      * @param withDigest whether to include the tree's digest
      */
     void writeTo(SnapshotWriter writer, Progress progress, boolean withDigest) {
-        writeTo(writer, progress, withDigest, (path, stat) -> stat);
+        writeTo(writer, progress, withDigest, null);
     }
 
     /** Like {@link #writeTo(SnapshotWriter, Progress, boolean)}, with changed stats. A change invalidates the digest. */
@@ -212,16 +216,36 @@ final class StoredState {
             SnapshotWriter writer,
             Progress progress,
             boolean withDigest,
-            BiFunction<String, PersistedStat, PersistedStat> stats) {
+            @Nullable BiFunction<String, PersistedStat, PersistedStat> stats) {
         sessions.forEach(writer::session);
-        SnapshotWalk walk = tree.startWalk((path, content, dataOffset, dataLength, acl, stat) -> {
-            ByteBuffer data = dataLength < 0 ? null : ByteBuffer.wrap(content, dataOffset, dataLength);
-            writer.node(path.toString(), data, acl, stats.apply(path.toString(), stat));
-            progress.one();
-        });
+        // The salt of this tree is not secret, so a server must not adopt it.
+        BlockEncoder blocks = writer.acceptsBlocks() ? new BlockEncoder(0, writer::block) : null;
+        BlockContent target = blocks == null ? writer::node : blocks;
+        SnapshotWalk walk = tree.startWalk(NodeCapture.into(new BlockContent() {
+            @Override
+            public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+                target.node(path, data, acl, stats == null ? stat : stats.apply(path, stat));
+                progress.one();
+            }
+
+            @Override
+            public void leaves(Leaves leaves) {
+                if (stats != null) {
+                    BlockContent.super.leaves(leaves);
+                    return;
+                }
+                target.leaves(leaves);
+                for (int i = 0; i < leaves.count(); i++) {
+                    progress.one();
+                }
+            }
+        }));
         boolean complete = false;
         while (!complete) {
             complete = walk.step(NODES_PER_STEP);
+        }
+        if (blocks != null) {
+            blocks.flush();
         }
         writer.end(withDigest ? tree.digest() : null);
     }

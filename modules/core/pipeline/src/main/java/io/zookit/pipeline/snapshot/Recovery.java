@@ -16,7 +16,6 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
-import io.zookit.tree.LoadedZnode;
 import io.zookit.tree.Outcome;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeLoader;
@@ -25,6 +24,9 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WireFormatException;
+import io.zookit.wire.block.BlockContent;
+import io.zookit.wire.block.BlockDecoder;
+import io.zookit.wire.block.Leaves;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +163,7 @@ public final class Recovery {
                 digestsCountFrom = loading.exactFrom;
                 digests.restart(loading.digest != null || loading.exactFrom != 0);
                 return new Base(loading.tree, loading.sessions, zxid);
-            } catch (CorruptStorageException | BrokenSnapshotException damaged) {
+            } catch (CorruptStorageException | BrokenSnapshotException | WireFormatException damaged) {
                 skipped.add(new SkippedSnapshot(zxid, null));
                 LOG.warn(
                         "The snapshot of zxid {} is corrupt, trying an older one: {}",
@@ -219,7 +221,7 @@ public final class Recovery {
                 ByteBuffer record = reader.record();
                 int bytes = record.remaining();
                 LoggedTxn logged = decode(zxid, record);
-                work.add(() -> replay(base, zxid, logged, bytes), bytes);
+                work.add(() -> replay(base, zxid, logged, bytes), 1, bytes);
                 replayed.add(bytes);
                 progress.transaction(zxid);
                 requireNothingBetween(previous, zxid);
@@ -281,11 +283,11 @@ public final class Recovery {
     }
 
     /** Loads a snapshot into a tree and a session table. */
-    private final class Loading implements SnapshotSink {
+    private final class Loading implements SnapshotSink, BlockContent {
         private final DataTree tree;
         private final SessionTable<ClientConnection> sessions;
         private final TreeLoader loader;
-        private final LoadedZnode.Decoder decoder;
+        private final BlockDecoder blocks = new BlockDecoder(this);
         private final RecoveryApplier work;
         private @Nullable Long digest;
         private long exactFrom;
@@ -295,7 +297,6 @@ public final class Recovery {
             this.work = work;
             this.sessions = sessions;
             this.loader = tree.startLoad();
-            this.decoder = loader.decoder();
         }
 
         @Override
@@ -305,9 +306,30 @@ public final class Recovery {
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            LoadedZnode loaded = decoder.decode(path, data, acl, stat);
-            work.add(() -> loader.add(loaded), path.length() + (data == null ? 0 : data.remaining()));
-            progress.znode();
+            work.add(loader.prepare(path, data, acl, stat), 1, path.length() + (data == null ? 0 : data.remaining()));
+            progress.znodes(1);
+        }
+
+        @Override
+        public boolean acceptsBlocks() {
+            return true;
+        }
+
+        @Override
+        public void block(ByteBuffer block) {
+            blocks.decode(block);
+        }
+
+        @Override
+        public void hashSalt(long salt) {
+            work.add(() -> loader.hashSalt(salt), 0, 0);
+        }
+
+        @Override
+        public void leaves(Leaves leaves) {
+            work.add(
+                    () -> loader.leaves(leaves), leaves.count(), leaves.parent().length() + leaves.records().length);
+            progress.znodes(leaves.count());
         }
 
         @Override

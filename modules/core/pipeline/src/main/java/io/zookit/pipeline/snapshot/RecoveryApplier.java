@@ -43,11 +43,12 @@ final class RecoveryApplier implements AutoCloseable {
     /**
      * Adds a change. Rethrows any exception from this change or an earlier one.
      *
+     * @param count the number of znodes or transactions in the change
      * @param bytes the estimated memory that the change retains until it is applied
      */
-    void add(Runnable change, int bytes) {
+    void add(Runnable change, int count, int bytes) {
         if (doneAtOnce < CHANGES_AT_ONCE) {
-            doneAtOnce++;
+            doneAtOnce += count;
             change.run();
             return;
         }

@@ -28,8 +28,8 @@ public final class RecoveryProgress {
     }
 
     // The non-atomic increments are safe because there is only one writer. A lazy store needs no memory fence.
-    public void znode() {
-        znodes.lazySet(znodes.get() + 1);
+    public void znodes(int count) {
+        znodes.lazySet(znodes.get() + count);
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate")

@@ -2,13 +2,13 @@ package io.zookit.pipeline.snapshot;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
-import java.nio.ByteBuffer;
+import io.zookit.wire.block.BlockContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * A batch of znodes that the state thread captures and the snapshot thread writes. It holds references to the znode
@@ -27,20 +27,28 @@ public final class SnapshotChunk implements NodeCapture {
     /** A value of this size may occupy up to twice as much of the heap, because the collector divides the heap into regions. */
     private static final int LARGE_VALUE_BYTES = 256 << 10;
 
-    private final List<Captured> nodes = new ArrayList<>(NODES);
+    /** The calls that this chunk has received. */
+    private final List<Consumer<NodeCapture>> calls = new ArrayList<>();
+
+    private int nodes;
     private long bytes;
 
     /** Creates an empty chunk. */
     public SnapshotChunk() {}
 
-    private record Captured(
-            LinkedPath path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {}
-
     @Override
     public void node(
             LinkedPath path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {
-        nodes.add(new Captured(path, content, dataOffset, dataLength, acl, stat));
+        calls.add(target -> target.node(path, content, dataOffset, dataLength, acl, stat));
+        nodes++;
         bytes += NODE_BYTES + (long) content.length * (content.length < LARGE_VALUE_BYTES ? 1 : 2);
+    }
+
+    @Override
+    public void leaves(LinkedPath parent, List<Acl> acl, byte[] records, int count) {
+        calls.add(target -> target.leaves(parent, acl, records, count));
+        nodes += count;
+        bytes += NODE_BYTES + records.length;
     }
 
     /** Returns the heap that this chunk retains if all its znodes are changed or deleted. */
@@ -49,26 +57,22 @@ public final class SnapshotChunk implements NodeCapture {
     }
 
     public boolean isFull() {
-        return nodes.size() >= NODES || bytes >= BYTES_MAX;
+        return nodes >= NODES || bytes >= BYTES_MAX;
     }
 
     public boolean isEmpty() {
-        return nodes.isEmpty();
+        return calls.isEmpty();
     }
 
     /**
-     * Writes the znodes to a sink.
+     * Writes the znodes to a target.
      *
-     * @param aborted checked before each znode, because a chunk with long paths or large data takes long to write
+     * @param aborted checked between znodes, because a chunk with long paths or large data takes long to write
      */
-    public void writeTo(SnapshotSink sink, BooleanSupplier aborted) {
-        for (Captured node : nodes) {
-            if (aborted.getAsBoolean()) {
-                return;
-            }
-            ByteBuffer data =
-                    node.dataLength < 0 ? null : ByteBuffer.wrap(node.content, node.dataOffset, node.dataLength);
-            sink.node(node.path.toString(), data, node.acl, node.stat);
+    public void writeTo(BlockContent target, BooleanSupplier aborted) {
+        NodeCapture capture = NodeCapture.into(target);
+        for (int i = 0; i < calls.size() && !aborted.getAsBoolean(); i++) {
+            calls.get(i).accept(capture);
         }
     }
 }

@@ -6,6 +6,8 @@ import io.zookit.pipeline.schedule.Workers;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.wire.block.BlockContent;
+import io.zookit.wire.block.BlockEncoder;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +32,7 @@ final class SnapshotWriteJob implements Workers.Job {
     private final Storage storage;
     private final Purger purger;
     private final long zxid;
+    private final long hashSalt;
     private final BooleanSupplier isLogged;
     private final List<OpenSession> sessions;
     private final ServerClock clock;
@@ -46,6 +49,7 @@ final class SnapshotWriteJob implements Workers.Job {
 
     // The following fields are used only by the worker.
     private @Nullable SnapshotWriter writer;
+    private @Nullable BlockEncoder blocks;
     private long beganMillis;
 
     /**
@@ -58,6 +62,7 @@ final class SnapshotWriteJob implements Workers.Job {
             Storage storage,
             Purger purger,
             long zxid,
+            long hashSalt,
             BooleanSupplier isLogged,
             List<OpenSession> sessions,
             ServerClock clock,
@@ -67,6 +72,7 @@ final class SnapshotWriteJob implements Workers.Job {
         this.storage = storage;
         this.purger = purger;
         this.zxid = zxid;
+        this.hashSalt = hashSalt;
         this.isLogged = isLogged;
         this.sessions = sessions;
         this.clock = clock;
@@ -175,6 +181,7 @@ final class SnapshotWriteJob implements Workers.Job {
             LOG.warn("Failed to remove an incomplete snapshot", failure);
         } finally {
             chunks.clear();
+            blocks = null;
             over = true;
             announce.run();
         }
@@ -187,6 +194,7 @@ final class SnapshotWriteJob implements Workers.Job {
             beganMillis = clock.monotonicMillis();
             current = storage.snapshots().write(zxid);
             writer = current;
+            blocks = current.acceptsBlocks() ? new BlockEncoder(hashSalt, current::block) : null;
             for (OpenSession session : sessions) {
                 current.session(session.id(), session.timeoutMillis());
             }
@@ -194,15 +202,27 @@ final class SnapshotWriteJob implements Workers.Job {
         boolean everythingAdded = complete;
         SnapshotChunk next = chunks.poll();
         if (next != null) {
-            next.writeTo(current, () -> aborted);
+            next.writeTo(blocks == null ? records(current) : blocks, () -> aborted);
             waitingBytes.addAndGet(-next.bytes());
             announce.run();
         } else if (everythingAdded && isLogged.getAsBoolean()) {
+            if (blocks != null) {
+                blocks.flush();
+            }
             current.end(digest);
             written();
             return false;
         }
         return true;
+    }
+
+    /** Checks for an abort before each record, because every leaf repeats the path of its parent. */
+    private BlockContent records(SnapshotWriter target) {
+        return (path, data, acl, stat) -> {
+            if (!aborted) {
+                target.node(path, data, acl, stat);
+            }
+        };
     }
 
     private void written() {

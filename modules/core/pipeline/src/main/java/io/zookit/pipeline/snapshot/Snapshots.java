@@ -13,6 +13,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
+import io.zookit.wire.block.LeafRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -398,7 +399,16 @@ public final class Snapshots implements AutoCloseable {
         long zxid = state.tree().lastZxid();
         BooleanSupplier isLogged = zxid == recoveredZxid ? () -> true : () -> syncedZxid.getAsLong() >= zxid;
         SnapshotWriteJob started = new SnapshotWriteJob(
-                storage, purger, zxid, isLogged, sessions, clock, statistics, announce, announceTaken);
+                storage,
+                purger,
+                zxid,
+                state.tree().hashSalt(),
+                isLogged,
+                sessions,
+                clock,
+                statistics,
+                announce,
+                announceTaken);
         if (!start(started)) {
             return;
         }
@@ -547,7 +557,18 @@ public final class Snapshots implements AutoCloseable {
         public void node(
                 LinkedPath path, byte[] content, int dataOffset, int dataLength, List<Acl> acl, PersistedStat stat) {
             chunk.node(path, content, dataOffset, dataLength, acl, stat);
-            bytesToCapture -= path.length() + Math.max(0, dataLength) + BYTES_PER_NODE;
+            captured((long) path.length() + Math.max(0, dataLength) + BYTES_PER_NODE);
+        }
+
+        @Override
+        public void leaves(LinkedPath parent, List<Acl> acl, byte[] records, int count) {
+            chunk.leaves(parent, acl, records, count);
+            long prefix = parent.length() == 1 ? 1 : parent.length() + 1;
+            captured(records.length + count * (prefix + BYTES_PER_NODE - LeafRecord.HEADER_BYTES));
+        }
+
+        private void captured(long estimatedBytes) {
+            bytesToCapture -= estimatedBytes;
             if (chunk.isFull()) {
                 queueChunk();
             }

@@ -27,7 +27,7 @@ class RecoveryApplierTest {
 
     private void run(int changes, IntConsumer change) {
         try (RecoveryApplier work = new RecoveryApplier(this::thread)) {
-            IntStream.range(0, changes).forEach(number -> work.add(() -> change.accept(number), 100));
+            IntStream.range(0, changes).forEach(number -> work.add(() -> change.accept(number), 1, 100));
             work.finish();
         }
     }
@@ -55,7 +55,7 @@ class RecoveryApplierTest {
         try (RecoveryApplier work = new RecoveryApplier(task -> {
             throw new OutOfMemoryError("unable to create native thread");
         })) {
-            IntStream.range(0, MANY).forEach(number -> work.add(() -> done.add(number), 100));
+            IntStream.range(0, MANY).forEach(number -> work.add(() -> done.add(number), 1, 100));
             work.finish();
         }
 

@@ -49,6 +49,7 @@ class SnapshotWriteJobTest {
                 storage,
                 new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), statistics),
                 ZXID,
+                0,
                 () -> logged,
                 List.of(),
                 ServerClock.system(),

@@ -48,13 +48,13 @@ public final class LeafRecord {
     private LeafRecord() {}
 
     /** Returns whether a record can represent a znode whose name starts at the given index of its path. */
-    public static boolean fits(String path, int nameStart, byte @Nullable [] data, PersistedStat stat) {
+    public static boolean fits(String path, int nameStart, int dataLength, PersistedStat stat) {
         if (stat.ephemeralOwner() != EphemeralOwner.PERSISTENT
                 || stat.cversion() != 0
                 || stat.aversion() != 0
                 || stat.pzxid() != stat.czxid()
                 || stat.ctime() >>> TIME_BITS != 0
-                || !fits(data, stat.mtime())
+                || !fits(dataLength, stat.mtime())
                 || path.length() - nameStart > NAME_BYTES_MAX) {
             return false;
         }
@@ -66,9 +66,9 @@ public final class LeafRecord {
         return nameStart < path.length();
     }
 
-    /** Returns whether a record can hold the given data and modification time. */
-    public static boolean fits(byte @Nullable [] data, long mtime) {
-        return (data == null || data.length <= DATA_BYTES_MAX) && mtime >>> TIME_BITS == 0;
+    /** Returns whether a record can hold data of a length, and a modification time. */
+    public static boolean fits(int dataLength, long mtime) {
+        return dataLength <= DATA_BYTES_MAX && mtime >>> TIME_BITS == 0;
     }
 
     /** Writes the record of a znode that {@link #fits}, with a digest of 0. */
