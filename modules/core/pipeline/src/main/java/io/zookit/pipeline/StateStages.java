@@ -243,6 +243,7 @@ final class StateStages {
                 parts.workers(),
                 parts.random(),
                 new SnapshotOptions(options.snapshots(), options.retention(), options.digest()));
+        snapshots.recoveredBlocks(recovered.fromBlocks());
         heap = new HeapMonitor(sizes.heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
     }
 

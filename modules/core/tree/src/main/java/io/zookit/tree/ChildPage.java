@@ -89,6 +89,15 @@ final class ChildPage {
         return objects == null ? null : objects[index];
     }
 
+    /** Brings the cells of all leaves into the CPU cache; see {@link LeafStore#prefetch}. */
+    void prefetch(LeafStore leaves) {
+        for (long entry : slots) {
+            if ((entry & ADDRESS_MASK) > OBJECT) {
+                leaves.prefetch(entry & ADDRESS_MASK);
+            }
+        }
+    }
+
     /** Passes each child to a consumer, in slot order. */
     void forEach(LeafStore leaves, Consumer<Znode> consumer) {
         for (int index = 0; index < slots.length; index++) {

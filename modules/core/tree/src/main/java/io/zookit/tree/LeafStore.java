@@ -27,6 +27,8 @@ final class LeafStore {
     private static final int LARGE_STEP_BYTES = 16;
     private static final int SMALL_CELL_BYTES_MAX = 256;
 
+    private static final int CACHE_LINE_BYTES = 64;
+
     final AclTable acls;
     final boolean digestEnabled;
 
@@ -39,6 +41,10 @@ final class LeafStore {
             new Cells[cellBytes(LeafRecord.NAME_BYTES_MAX + LeafRecord.DATA_BYTES_MAX) / STEP_BYTES + 1];
 
     private long generation;
+
+    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
 
     LeafStore(NameHash names, AclTable acls, boolean digestEnabled) {
         this.names = names;
@@ -76,6 +82,19 @@ final class LeafStore {
 
     static int offset(long address) {
         return ((int) address & ((1 << OFFSET_BITS) - 1)) * STEP_BYTES;
+    }
+
+    /**
+     * Reads the first cache lines of a cell. In a loop that does nothing else, the CPU waits for many cells at once,
+     * instead of for one after the other.
+     */
+    void prefetch(long address) {
+        byte[] page = page(address);
+        int offset = offset(address);
+        prefetched += page[offset];
+        if (offset + 3 * CACHE_LINE_BYTES <= page.length) {
+            prefetched += page[offset + CACHE_LINE_BYTES] + page[offset + 2 * CACHE_LINE_BYTES];
+        }
     }
 
     /** Returns the address of a new cell with arbitrary content, given the total length of its name and data. */

@@ -1,6 +1,12 @@
 package io.zookit.tree;
 
+import io.zookit.model.PersistedStat;
+import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.block.Leaves;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.zip.CRC32;
 
 /**
@@ -17,9 +23,17 @@ import java.util.zip.CRC32;
  */
 final class NodeDigest {
     private static final int STAT_BYTES = 60;
+    private static final int MZXID = 8;
     private static final int PZXID = 16;
+    private static final int CTIME = 24;
+    private static final int MTIME = 32;
+    private static final int VERSION = 40;
     private static final int CVERSION = 44;
     private static final int AVERSION = 48;
+    private static final int OWNER = 52;
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     /** Up to this size, copying the data is faster than making separate CRC updates. */
     private static final int COPIED_DATA_BYTES_MAX = 512;
@@ -32,7 +46,7 @@ final class NodeDigest {
     private final ByteBuffer difference = ByteBuffer.allocate(STAT_BYTES);
 
     private final int withoutDifference = crcOfDifference();
-    private ByteBuffer text = ByteBuffer.allocate(2 * COPIED_DATA_BYTES_MAX);
+    private byte[] text = new byte[2 * COPIED_DATA_BYTES_MAX];
 
     /** Returns whether the znode at a path is included in the digest. */
     static boolean counts(String path) {
@@ -47,7 +61,7 @@ final class NodeDigest {
     int of(String path, PendingZnode node) {
         int end = path.length() == 1 ? 0 : pathInto(path);
         int dataLength = Math.max(0, node.dataLength());
-        byte[] bytes = text.array();
+        byte[] bytes = text;
         crc.reset();
         if (dataLength <= COPIED_DATA_BYTES_MAX) {
             System.arraycopy(node.content(), node.dataOffset(), bytes, end, dataLength);
@@ -57,26 +71,56 @@ final class NodeDigest {
             crc.update(node.content(), node.dataOffset(), dataLength);
             end = 0;
         }
-        text.position(end);
-        text.putLong(node.czxid()).putLong(node.mzxid()).putLong(node.pzxid());
-        text.putLong(node.ctime()).putLong(node.mtime());
-        text.putInt(node.version()).putInt(node.cversion()).putInt(node.aversion());
-        text.putLong(node.ephemeralOwner());
-        crc.update(bytes, 0, text.position());
-        text.clear();
+        return finish(end, node.persistedStat());
+    }
+
+    /** Returns the offset of the first leaf that has a digest which does not match its content, or -1. */
+    int firstMismatch(Leaves leaves) {
+        int nameStart = pathInto(leaves.parent()) + 1;
+        byte[] bytes = text;
+        bytes[nameStart - 1] = '/';
+        byte[] records = leaves.records();
+        for (int at = 0; at < records.length; at += LeafRecord.length(records, at)) {
+            int length = LeafRecord.length(records, at) - LeafRecord.HEADER_BYTES;
+            System.arraycopy(records, at + LeafRecord.HEADER_BYTES, bytes, nameStart, length);
+            crc.reset();
+            int stored = LeafRecord.digest(records, at);
+            if (stored != 0 && stored != finish(nameStart + length, LeafRecord.stat(records, at))) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    /** Appends a stat to the first {@code end} bytes of {@link #text}, adds them all to the CRC, and returns it. */
+    private int finish(int end, PersistedStat stat) {
+        byte[] bytes = text;
+        LONG.set(bytes, end, stat.czxid());
+        LONG.set(bytes, end + MZXID, stat.mzxid());
+        LONG.set(bytes, end + PZXID, stat.pzxid());
+        LONG.set(bytes, end + CTIME, stat.ctime());
+        LONG.set(bytes, end + MTIME, stat.mtime());
+        INT.set(bytes, end + VERSION, stat.version());
+        INT.set(bytes, end + CVERSION, stat.cversion());
+        INT.set(bytes, end + AVERSION, stat.aversion());
+        LONG.set(bytes, end + OWNER, stat.ephemeralOwner());
+        crc.update(bytes, 0, end + STAT_BYTES);
         return (int) crc.getValue();
     }
 
     /**
-     * Writes a path to the start of {@link #text}, ensures capacity for the data and stat, and returns the path's
+     * Writes a path to the start of {@link #text}, ensures capacity for a leaf's name, data and stat, and returns the path's
      * length in bytes.
      */
     private int pathInto(String path) {
-        int bytesMax = path.length() * NameBytes.CHARACTER_BYTES_MAX + COPIED_DATA_BYTES_MAX + STAT_BYTES;
-        if (text.capacity() < bytesMax) {
-            text = ByteBuffer.allocate(bytesMax);
+        int bytesMax = path.length() * NameBytes.CHARACTER_BYTES_MAX
+                + LeafRecord.NAME_BYTES_MAX
+                + COPIED_DATA_BYTES_MAX
+                + STAT_BYTES;
+        if (text.length < bytesMax) {
+            text = new byte[bytesMax];
         }
-        return NameBytes.write(path, 0, path.length(), text.array(), 0);
+        return NameBytes.write(path, 0, path.length(), text, 0);
     }
 
     /**

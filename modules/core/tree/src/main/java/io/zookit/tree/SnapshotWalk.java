@@ -147,6 +147,7 @@ public final class SnapshotWalk {
             return 1;
         }
         ChildPage page = children.page(directory.position);
+        page.prefetch(znodes.leaves);
         int slot = 0;
         for (; slot < page.slots() && stepBytes < STEP_BYTES_MAX; slot++) {
             Znode child = page.slot(slot, znodes.leaves);

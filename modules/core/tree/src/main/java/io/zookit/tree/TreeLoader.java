@@ -14,11 +14,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads a tree from a snapshot. The tree is cleared when the loader is created. It is incomplete and accepts no
  * transactions until {@link #finish}. The methods throw {@link BrokenSnapshotException} if a znode comes before its
- * parent or twice; then start over with a new loader. Not thread-safe; used only by the thread that owns the tree.
+ * parent or twice; then start over with a new loader. Not thread-safe, but one thread may call the {@code prepare}
+ * methods while the thread that owns the tree runs their tasks, in order.
  */
 public final class TreeLoader implements BlockContent {
     private final DataTree tree;
     private final ZnodeStore znodes;
+
+    /** Used only by the thread that prepares. */
+    private final NodeDigest digests = new NodeDigest();
 
     TreeLoader(DataTree tree, ZnodeStore znodes) {
         this.tree = tree;
@@ -38,6 +42,11 @@ public final class TreeLoader implements BlockContent {
         load(path, data, acl, stat);
     }
 
+    @Override
+    public void leaves(Leaves leaves) {
+        prepare(leaves).run();
+    }
+
     /**
      * Loads a znode.
      *
@@ -48,7 +57,7 @@ public final class TreeLoader implements BlockContent {
         prepare(path, data, acl, stat).run();
     }
 
-    /** Copies the arguments of {@link #load}, on any thread, and returns the task that loads the znode. */
+    /** Copies the arguments of {@link #load}, and returns the task that loads the znode. */
     public Runnable prepare(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         byte[] copy = data == null ? null : new byte[data.remaining()];
         if (data != null) {
@@ -56,6 +65,15 @@ public final class TreeLoader implements BlockContent {
         }
         List<Acl> list = List.copyOf(acl);
         return () -> add(path.isEmpty() ? ZnodePath.ROOT : path, copy, list, stat);
+    }
+
+    /** Verifies the digests of leaves, and returns the task that copies their records into the tree. */
+    public Runnable prepare(Leaves leaves) {
+        int mismatch = znodes.digestEnabled() ? digests.firstMismatch(leaves) : -1;
+        if (mismatch >= 0) {
+            throw broken(leaves, mismatch, "does not match its digest");
+        }
+        return () -> add(leaves);
     }
 
     private void add(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {
@@ -71,9 +89,7 @@ public final class TreeLoader implements BlockContent {
         znodes.add(parent, path, data, acl, stat, null);
     }
 
-    /** Copies leaves into the tree without decoding them. Their digests are computed only if they have none. */
-    @Override
-    public void leaves(Leaves leaves) {
+    private void add(Leaves leaves) {
         String path = leaves.parent().isEmpty() ? ZnodePath.ROOT : leaves.parent();
         Znode parent = znodes.find(path, path.length());
         if (parent == null || !znodes.addLeaves(parent, path, leaves)) {
@@ -81,9 +97,9 @@ public final class TreeLoader implements BlockContent {
         }
     }
 
-    /** Returns the exception for the leaf at an offset, whose name a sibling already has. */
-    static BrokenSnapshotException duplicate(Leaves leaves, int at) {
-        return broken(leaves.path(at), LeafRecord.czxid(leaves.records(), at), "is there twice");
+    /** Returns the exception for the leaf at an offset. */
+    static BrokenSnapshotException broken(Leaves leaves, int at, String problem) {
+        return broken(leaves.path(at), LeafRecord.czxid(leaves.records(), at), problem);
     }
 
     private static BrokenSnapshotException broken(String path, long czxid, String problem) {

@@ -298,7 +298,7 @@ final class ZnodeStore {
             PackedLeaf leaf = PackedLeaf.copy(table, records, at, acl);
             int hash = leaf.nameHash(names);
             if (table.page(hash).containsHash(hash) && table.find(leaf.name(), 0, leaf.nameLength(), hash) != null) {
-                throw TreeLoader.duplicate(added, at);
+                throw TreeLoader.broken(added, at, "is there twice");
             }
             table.add(leaf, hash, usage);
             if (!digestEnabled || leaf.digest() == 0) {

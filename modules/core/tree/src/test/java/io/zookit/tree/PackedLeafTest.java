@@ -218,13 +218,14 @@ class PackedLeafTest extends DataTreeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', is there twice", "/missing, comes without its parent"})
-    void leavesThatDoNotFormATreeAreRejected(String parent, String problem) {
+    @CsvSource({"'', 0, is there twice", "/missing, 0, comes without its parent", "/a, 1, does not match its digest"})
+    void invalidLeavesAreRejected(String parent, int digest, String problem) {
         TreeLoader loader = tree.startLoad();
         loader.load("/", null, OPEN, LEAF);
         loader.load("/a", null, OPEN, LEAF);
         byte[] record = new byte[LeafRecord.HEADER_BYTES + 1];
         LeafRecord.write(record, 0, "a", 0, null, LEAF);
+        LeafRecord.setDigest(record, 0, digest);
         String message = assertThrows(
                         BrokenSnapshotException.class, () -> loader.leaves(new Leaves(parent, OPEN, record, 1)))
                 .getMessage();

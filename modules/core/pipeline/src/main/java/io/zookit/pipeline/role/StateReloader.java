@@ -86,6 +86,7 @@ public final class StateReloader {
         configNode.stateReplaced();
         proposals.restart(recovered.lastZxid());
         commit.restart(recovered.lastZxid());
+        snapshots.recoveredBlocks(recovered.fromBlocks());
         snapshots.restart(recovered.replayed(), recovered.replayedBytes());
         LOG.info("Reloaded the state from storage: {}", recovered.text());
         consensus.stateReloaded();

@@ -51,6 +51,7 @@ public final class Recovery {
     private final DigestComparison digests = new DigestComparison(true);
     private final List<SkippedSnapshot> skipped = new ArrayList<>();
     private long digestsCountFrom;
+    private boolean fromBlocks;
 
     /**
      * Prepares a recovery.
@@ -75,6 +76,7 @@ public final class Recovery {
      *
      * @param lastZxid the newest zxid, or 0 for an empty storage
      * @param snapshotZxid the zxid of the loaded snapshot, or 0 if there was none
+     * @param fromBlocks whether that snapshot was stored as blocks
      * @param replayed the number of transactions replayed from the log
      * @param replayedBytes the total size of these transactions
      * @param snapshotMillis the time taken to load the snapshot
@@ -87,6 +89,7 @@ public final class Recovery {
             MoveHistory history,
             long lastZxid,
             long snapshotZxid,
+            boolean fromBlocks,
             long replayed,
             long replayedBytes,
             long snapshotMillis,
@@ -124,6 +127,7 @@ public final class Recovery {
                 base.history,
                 lastZxid,
                 base.zxid,
+                fromBlocks,
                 replayed.transactions(),
                 replayed.bytes(),
                 snapshotMillis,
@@ -156,6 +160,7 @@ public final class Recovery {
     private @Nullable Base newestValidSnapshot() {
         for (long zxid : storage.snapshots().zxids()) {
             progress.snapshot(zxid);
+            fromBlocks = false;
             try (RecoveryApplier work = new RecoveryApplier(threads)) {
                 Loading loading = new Loading(new DataTree(treeOptions), new SessionTable<>(), work);
                 storage.snapshots().read(zxid, loading);
@@ -317,6 +322,7 @@ public final class Recovery {
 
         @Override
         public void block(ByteBuffer block) {
+            fromBlocks = true;
             blocks.decode(block);
         }
 
@@ -327,8 +333,7 @@ public final class Recovery {
 
         @Override
         public void leaves(Leaves leaves) {
-            work.add(
-                    () -> loader.leaves(leaves), leaves.count(), leaves.parent().length() + leaves.records().length);
+            work.add(loader.prepare(leaves), leaves.count(), leaves.parent().length() + leaves.records().length);
             progress.znodes(leaves.count());
         }
 

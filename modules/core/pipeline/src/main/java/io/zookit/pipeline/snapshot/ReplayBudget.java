@@ -10,8 +10,11 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Times are estimated from counts, so decisions do not depend on the load of the machine. The constants were measured
  * on two cores. On other hardware, loading and replay change by a similar factor.
+ *
+ * @param znodes the number of znodes in the snapshot
+ * @param dataBytes the estimated size of the snapshot as records
  */
-final class ReplayBudget {
+record ReplayBudget(int znodes, long dataBytes) {
     private static final long MINIMUM_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long LOAD_NANOS_PER_ZNODE = 400;
@@ -37,15 +40,13 @@ final class ReplayBudget {
      */
     private static final double TRAVERSAL_SHARE = 0.28;
 
-    private ReplayBudget() {}
+    /** Blocks load faster than records by this factor, so their budget is smaller by the same factor. */
+    private static final int BLOCKS_SPEEDUP = 2;
 
-    /**
-     * Returns the longest acceptable replay.
-     *
-     * @param dataBytes the estimated size of a snapshot
-     */
-    static long nanos(int znodes, long dataBytes) {
-        return Math.max(MINIMUM_NANOS, znodes * LOAD_NANOS_PER_ZNODE + dataBytes * NANOS_PER_BYTE);
+    /** Returns the longest acceptable replay after a snapshot in blocks or in records. */
+    long nanos(boolean blocks) {
+        long nanos = Math.max(MINIMUM_NANOS, znodes * LOAD_NANOS_PER_ZNODE + dataBytes * NANOS_PER_BYTE);
+        return blocks ? nanos / BLOCKS_SPEEDUP : nanos;
     }
 
     /**

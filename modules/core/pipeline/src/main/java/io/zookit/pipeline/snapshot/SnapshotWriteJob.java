@@ -46,6 +46,7 @@ final class SnapshotWriteJob implements Workers.Job {
     private volatile boolean complete;
     private volatile boolean aborted;
     private volatile boolean over;
+    private volatile boolean writesBlocks;
 
     // The following fields are used only by the worker.
     private @Nullable SnapshotWriter writer;
@@ -142,6 +143,11 @@ final class SnapshotWriteJob implements Workers.Job {
         }
     }
 
+    /** Returns whether the storage has been found to accept blocks. */
+    boolean writesBlocks() {
+        return writesBlocks;
+    }
+
     /** Returns whether the job has ended, successfully or not. */
     boolean isOver() {
         return over;
@@ -194,7 +200,8 @@ final class SnapshotWriteJob implements Workers.Job {
             beganMillis = clock.monotonicMillis();
             current = storage.snapshots().write(zxid);
             writer = current;
-            blocks = current.acceptsBlocks() ? new BlockEncoder(hashSalt, current::block) : null;
+            writesBlocks = current.acceptsBlocks();
+            blocks = writesBlocks ? new BlockEncoder(hashSalt, current::block) : null;
             for (OpenSession session : sessions) {
                 current.session(session.id(), session.timeoutMillis());
             }

@@ -90,7 +90,10 @@ public final class Snapshots implements AutoCloseable {
     /** The estimated size of the snapshot in progress. */
     private long snapshotBytes;
     /** The {@link ReplayBudget} for the newest snapshot, or for the recovered tree. */
-    private long budgetNanos;
+    private ReplayBudget budget;
+
+    /** Whether recovery loaded blocks, which is the assumed format until a snapshot is written. */
+    private boolean recoveredBlocks;
 
     private @Nullable SnapshotWalk walk;
     private long wantedZxid = NOT_WANTED;
@@ -162,15 +165,15 @@ public final class Snapshots implements AutoCloseable {
         this.options = options;
         this.purger = new Purger(storage, options.retention(), clock, statistics);
         this.transactionsWanted = drawNext();
-        this.budgetNanos = recoveredBudgetNanos();
+        this.budget = recoveredBudget();
     }
 
     /**
      * Returns the replay budget for the snapshot that recovery loaded. That snapshot's size is estimated from the
      * current tree, on the assumption that every replayed change added data.
      */
-    private long recoveredBudgetNanos() {
-        return ReplayBudget.nanos(
+    private ReplayBudget recoveredBudget() {
+        return new ReplayBudget(
                 (int) Math.max(0, state.tree().nodeCount() - state.tree().changeCount()),
                 Math.max(0, dataBytes() - (logGrowth.bytes() - bytesBefore)));
     }
@@ -182,6 +185,11 @@ public final class Snapshots implements AutoCloseable {
     private int drawNext() {
         int half = Math.max(1, options.policy().transactions() / 2);
         return half + random.nextInt(half);
+    }
+
+    /** Records whether recovery has loaded the state from blocks. */
+    public void recoveredBlocks(boolean fromBlocks) {
+        recoveredBlocks = fromBlocks;
     }
 
     /** Starts the background purging. */
@@ -277,7 +285,7 @@ public final class Snapshots implements AutoCloseable {
         bytesBefore = logGrowth.bytes() - replayedBytes;
         changesBefore = 0;
         recoveredZxid = state.tree().lastZxid();
-        budgetNanos = recoveredBudgetNanos();
+        budget = recoveredBudget();
     }
 
     /**
@@ -375,7 +383,8 @@ public final class Snapshots implements AutoCloseable {
                 state.tree().changeCount() - changesBefore,
                 logGrowth.bytes() - bytesBefore,
                 state.tree().nodeCount());
-        return (double) replayNanos / budgetNanos;
+        SnapshotWriteJob latest = writeJob;
+        return (double) replayNanos / budget.nanos(latest == null ? recoveredBlocks : latest.writesBlocks());
     }
 
     private boolean isBehind() {
@@ -418,7 +427,7 @@ public final class Snapshots implements AutoCloseable {
         changesBefore = state.tree().changeCount();
         snapshotBytes = dataBytes();
         bytesToCapture = snapshotBytes;
-        budgetNanos = ReplayBudget.nanos(state.tree().nodeCount(), snapshotBytes);
+        budget = new ReplayBudget(state.tree().nodeCount(), snapshotBytes);
         awaited = wantedZxid != NOT_WANTED;
         wantedZxid = NOT_WANTED;
         reclaiming = false;

@@ -69,7 +69,7 @@ class SnapshotWriteJobTest {
     @Test
     void aPurgeThatFailsIsNoFailureOfTheSnapshotBeforeIt() {
         run(writing(Map.of(
-                "write", () -> of(SnapshotWriter.class, Map.of()),
+                "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
                 "zxids", () -> List.of(ZXID),
                 "retain", SnapshotWriteJobTest::fail)));
         assertTrue(calls.indexOf("taken") < calls.indexOf("retain") && calls.contains("taken"), calls::toString);
@@ -80,7 +80,8 @@ class SnapshotWriteJobTest {
     @Test
     void aSnapshotIsCompletedOnlyWhenTheLogHasReachedIt() {
         logged = false;
-        SnapshotWriteJob job = writing(Map.of("write", () -> of(SnapshotWriter.class, Map.of()), "zxids", List::of));
+        SnapshotWriteJob job = writing(Map.of(
+                "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)), "zxids", List::of));
         job.finish();
         assertTrue(job.work() > 0);
         assertFalse(calls.contains("end"));
@@ -92,7 +93,12 @@ class SnapshotWriteJobTest {
     private boolean purgesLogWith(List<Long> snapshots) {
         calls.clear();
         run(writing(Map.of(
-                "write", () -> of(SnapshotWriter.class, Map.of()), "zxids", () -> snapshots, "retain", () -> 3L)));
+                "write",
+                () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
+                "zxids",
+                () -> snapshots,
+                "retain",
+                () -> 3L)));
         assertTrue(calls.contains("retain"), calls::toString);
         return calls.contains("purgeBefore");
     }
