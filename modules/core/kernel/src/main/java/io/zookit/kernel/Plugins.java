@@ -406,7 +406,7 @@ public final class Plugins {
     public long progress(Thread thread) {
         for (Object product : products.values()) {
             if (product instanceof IsolatedStorage storage) {
-                return storage.znodesRead(thread);
+                return storage.readProgress(thread);
             }
         }
         return 0;

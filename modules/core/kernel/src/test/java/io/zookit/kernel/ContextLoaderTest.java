@@ -96,8 +96,8 @@ class ContextLoaderTest {
                 Storage.class.getClassLoader(), new Class<?>[] {SnapshotStore.class}, (proxy, method, arguments) -> {
                     for (String path : List.of("/", "/a")) {
                         ((SnapshotSink) arguments[1]).node(path, null, Acl.OPEN_UNSAFE, stat);
-                        progress.add(storage.get().znodesRead(Thread.currentThread()));
-                        progress.add(storage.get().znodesRead(other));
+                        progress.add(storage.get().readProgress(Thread.currentThread()));
+                        progress.add(storage.get().readProgress(other));
                     }
                     return null;
                 });
@@ -111,7 +111,7 @@ class ContextLoaderTest {
 
         assertEquals(List.of(1L, 0L, 2L, 0L), progress);
         assertEquals(2, calls.size());
-        assertEquals(0, storage.get().znodesRead(Thread.currentThread()));
+        assertEquals(0, storage.get().readProgress(Thread.currentThread()));
     }
 
     private void assertEveryMethodIsPassedOn(Class<?> kind) throws Exception {

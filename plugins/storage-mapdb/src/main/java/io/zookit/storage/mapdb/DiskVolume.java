@@ -137,7 +137,8 @@ final class DiskVolume extends Volume {
         return buffer;
     }
 
-    private void readInto(long offset, ByteBuffer buffer) {
+    /** Fills a buffer up to its limit. */
+    void readInto(long offset, ByteBuffer buffer) {
         int length = buffer.remaining();
         int count;
         try {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Storage that consists of a segmented transaction log, snapshots in MapDB sorted tables, and small named values. */
+/** Storage that consists of a segmented transaction log, snapshot files, and small named values. */
 final class MapdbStorage extends StorageOnDisk {
     /** Subdirectory of the configured directories. It keeps other servers from mistaking these files for their own. */
     static final String DIRECTORY = "mapdb-1";
@@ -29,6 +29,7 @@ final class MapdbStorage extends StorageOnDisk {
     private final DiskCalls disk;
     private final MapdbArchive archive;
     private final LogOptions options;
+    private final @Nullable SnapshotFormat format;
     private final ServerClock clock;
     private final SplittableRandom random;
     private final Function<Path, SpareSegments> spares;
@@ -39,6 +40,7 @@ final class MapdbStorage extends StorageOnDisk {
      *
      * @param dataDirectory the parent of the directory for snapshots and values
      * @param logDirectory the parent of the log directory
+     * @param format the format of new snapshots, or null to keep the directory's
      * @param seed the seed for segment salts
      * @param spares creates the source of segment files for a directory; this storage closes the source
      */
@@ -47,6 +49,7 @@ final class MapdbStorage extends StorageOnDisk {
             Path dataDirectory,
             Path logDirectory,
             LogOptions options,
+            @Nullable SnapshotFormat format,
             ServerClock clock,
             long seed,
             Function<Path, SpareSegments> spares) {
@@ -54,6 +57,7 @@ final class MapdbStorage extends StorageOnDisk {
         this.disk = disk;
         this.archive = new MapdbArchive(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY));
         this.options = options;
+        this.format = format;
         this.clock = clock;
         this.random = new SplittableRandom(seed);
         this.spares = spares;
@@ -96,8 +100,11 @@ final class MapdbStorage extends StorageOnDisk {
         if (tail != null) {
             directories.closing(tail::close);
         }
-        SnapshotFiles snapshots = new SnapshotFiles(disk, directories.data());
         ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
+        // A corrupt value must fail the startup rather than every snapshot.
+        SnapshotFormat.stored(values);
+        SnapshotFiles snapshots =
+                new SnapshotFiles(disk, directories.data(), () -> SnapshotFormat.select(format, values));
         SnapshotGap gap = new SnapshotGap(snapshots, values);
         SpareSegments opened = directories.closing(spares.apply(directories.log()));
         source = opened;

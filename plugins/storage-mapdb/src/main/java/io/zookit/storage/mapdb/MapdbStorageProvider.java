@@ -8,6 +8,8 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the {@code mapdb} storage plugin. */
 public final class MapdbStorageProvider implements DiskStorageProvider {
@@ -20,6 +22,11 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
             List.of());
     private static final Setting SYNC_WARNING_MILLIS =
             Setting.standard("fsyncWarningThresholdMillis", "fsync.warningthresholdms");
+    private static final Setting SNAPSHOT_FORMAT = new Setting(
+            SnapshotFormat.NAME,
+            null,
+            "The format of new snapshots: records, which every release reads, or blocks, which is faster to write and"
+                    + " load. If unset, a data directory keeps its format, and a new one uses records.");
 
     private static final int SEGMENT_KILOBYTES_MIN = 4;
     private static final int SEGMENT_KILOBYTES_MAX = 1024 * 1024;
@@ -34,7 +41,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
 
     @Override
     public List<Setting> settings() {
-        return List.of(SEGMENT_KILOBYTES, FORCE_SYNC, DIRECT_WRITES, SYNC_WARNING_MILLIS);
+        return List.of(SEGMENT_KILOBYTES, FORCE_SYNC, DIRECT_WRITES, SYNC_WARNING_MILLIS, SNAPSHOT_FORMAT);
     }
 
     @Override
@@ -59,9 +66,19 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 context.dataDirectory(),
                 context.logDirectory(),
                 options,
+                snapshotFormat(settings),
                 context.clock(),
                 context.random().nextLong(),
                 directory -> new BackgroundSpareSegments(
                         disk, context.clock(), directory, segmentBytes, context.threads("log-prefill")));
+    }
+
+    private static @Nullable SnapshotFormat snapshotFormat(Settings settings) {
+        return switch (settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT)) {
+            case "" -> null;
+            case "records" -> SnapshotFormat.RECORDS;
+            case "blocks" -> SnapshotFormat.BLOCKS;
+            default -> throw settings.invalid(SnapshotFormat.NAME, "expected records or blocks");
+        };
     }
 }

@@ -23,6 +23,7 @@ final class SnapshotFileReader {
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
     private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
     private final SnapshotRecords records;
+    private int version = SnapshotLayout.RECORDS_VERSION;
     private int sequence;
 
     SnapshotFileReader(DiskVolume volume, long zxid, SnapshotSink sink) {
@@ -37,9 +38,9 @@ final class SnapshotFileReader {
      * @throws CorruptStorageException if the snapshot is corrupt
      */
     void read() {
-        Iterator<byte[]> blocks = openTable();
+        Blocks blocks = open();
         Footer footer = null;
-        byte[] block;
+        ByteBuffer block;
         while (footer == null && (block = nextBlock(blocks)) != null) {
             footer = take(block);
             sequence++;
@@ -53,7 +54,13 @@ final class SnapshotFileReader {
         records.end(footer.digest());
     }
 
-    private Iterator<byte[]> openTable() {
+    private interface Blocks {
+        /** Returns the next block, or null after the last. */
+        @Nullable
+        ByteBuffer next();
+    }
+
+    private Blocks open() {
         long length = volume.length();
         if (length < SnapshotLayout.PAGE_BYTES || length % SnapshotLayout.PAGE_BYTES != 0) {
             throw damaged("its length is " + length);
@@ -63,17 +70,22 @@ final class SnapshotFileReader {
                 || pages != length / SnapshotLayout.PAGE_BYTES) {
             throw damaged("the table header does not match the file length of " + length);
         }
+        if (SnapshotPages.isUsedBy(volume)) {
+            version = SnapshotLayout.BLOCKS_VERSION;
+            return new SnapshotPages.Reader(volume)::next;
+        }
         try {
-            return SortedTableMap.open(volume, Serializer.LONG, new BlockSerializer())
+            Iterator<byte[]> values = SortedTableMap.open(volume, Serializer.LONG, new BlockSerializer())
                     .valueIterator();
+            return () -> values.hasNext() ? ByteBuffer.wrap(values.next()) : null;
         } catch (Exception | IOError | AssertionError e) {
             throw unreadable(e);
         }
     }
 
-    private byte @Nullable [] nextBlock(Iterator<byte[]> blocks) {
+    private @Nullable ByteBuffer nextBlock(Blocks blocks) {
         try {
-            return blocks.hasNext() ? blocks.next() : null;
+            return blocks.next();
         } catch (Exception | IOError | AssertionError e) {
             throw unreadable(e);
         }
@@ -91,10 +103,9 @@ final class SnapshotFileReader {
     }
 
     /** Validates and processes a block. Returns the footer if the block is the footer, otherwise null. */
-    private @Nullable Footer take(byte[] block) {
-        ByteBuffer bytes = ByteBuffer.wrap(block);
+    private @Nullable Footer take(ByteBuffer bytes) {
         int blockCrc = bytes.getInt();
-        if (blockCrc != SnapshotLayout.crc(crc, zxid, block, block.length)) {
+        if (blockCrc != SnapshotLayout.crc(crc, zxid, bytes)) {
             throw damaged("the block fails the checksum");
         }
         int number = bytes.getInt();
@@ -106,6 +117,19 @@ final class SnapshotFileReader {
             return footer(bytes);
         }
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
+        if (kind == SnapshotLayout.TREE && version == SnapshotLayout.BLOCKS_VERSION) {
+            records.block(bytes);
+        } else {
+            take(
+                    kind,
+                    bytes.hasArray()
+                            ? bytes
+                            : ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
+        }
+        return null;
+    }
+
+    private void take(byte kind, ByteBuffer bytes) {
         boolean inParts = parts.size() > 0;
         switch (kind) {
             case SnapshotLayout.HEADER -> header(bytes);
@@ -115,27 +139,30 @@ final class SnapshotFileReader {
                 }
                 records.take(bytes);
             }
-            case SnapshotLayout.PART -> parts.write(block, bytes.position(), bytes.remaining());
+            case SnapshotLayout.PART ->
+                parts.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
             case SnapshotLayout.LAST_PART -> {
-                parts.write(block, bytes.position(), bytes.remaining());
+                parts.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
                 records.take(ByteBuffer.wrap(parts.toByteArray()));
                 parts.reset();
             }
             default -> throw damaged("the block is of the unknown kind " + kind);
         }
-        return null;
     }
 
     private void header(ByteBuffer bytes) {
         if (bytes.remaining() < Integer.BYTES) {
             throw damaged("the header is too short");
         }
-        int version = bytes.getInt();
-        if (version != SnapshotLayout.VERSION) {
+        int found = bytes.getInt();
+        if (found != SnapshotLayout.RECORDS_VERSION && found != SnapshotLayout.BLOCKS_VERSION) {
             throw new StorageException(
-                    volume.path() + " has snapshot format " + version + ", but this server supports "
-                            + SnapshotLayout.VERSION + "; start the version that wrote the file",
+                    volume.path() + " has snapshot format " + found + ", but this server supports up to "
+                            + SnapshotLayout.BLOCKS_VERSION + "; start the version that wrote the file",
                     null);
+        }
+        if (found != version) {
+            throw damaged("the table header does not match snapshot format " + found);
         }
         if (bytes.remaining() != Long.BYTES || bytes.getLong() != zxid) {
             throw damaged("the snapshot's zxid does not match the file name");

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -23,12 +24,14 @@ import org.mapdb.Serializer;
 import org.mapdb.SortedTableMap;
 
 /**
- * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory. Not
- * thread-safe.
+ * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory. The
+ * file has format 2 if the znodes arrive as blocks, and otherwise format 1. Not thread-safe.
  */
 final class SnapshotFileWriter implements SnapshotWriter {
     /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 1L << 20;
+
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final DiskCalls disk;
     private final Path directory;
@@ -36,12 +39,18 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final long zxid;
     private final Runnable closed;
     private final DiskVolume volume;
-    private final SortedTableMap.Sink<Long, byte[]> table;
+    private final SnapshotFormat format;
     private final CRC32C crc = new CRC32C();
     private final CRC32C crcOfCrcs = new CRC32C();
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
     private final ByteBuffer block = ByteBuffer.allocate(SnapshotLayout.BLOCK_BYTES_MAX);
     private final Map<List<Acl>, Integer> lists = new HashMap<>();
+
+    /** The sessions that arrived before the format of the file was known. */
+    private final List<Session> earlySessions = new ArrayList<>();
+
+    private SortedTableMap.@Nullable Sink<Long, byte[]> table;
+    private SnapshotPages.@Nullable Writer pages;
     private @Nullable List<Acl> lastList;
     private int lastListNumber;
     private int sequence;
@@ -51,13 +60,15 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private boolean ended;
     private boolean isClosed;
 
+    private record Session(long id, int timeoutMillis) {}
+
     /**
-     * Creates the temporary file and writes the header.
+     * Creates the temporary file.
      *
      * @param target the final path of the snapshot
      * @param closed runs once when the writer is closed
      */
-    SnapshotFileWriter(DiskCalls disk, Path target, long zxid, Runnable closed) {
+    SnapshotFileWriter(DiskCalls disk, Path target, long zxid, SnapshotFormat format, Runnable closed) {
         this.disk = disk;
         this.directory = java.util.Objects.requireNonNull(target.getParent());
         this.target = target;
@@ -65,18 +76,58 @@ final class SnapshotFileWriter implements SnapshotWriter {
         this.closed = closed;
         Path unfinished = UnfinishedFiles.of(target);
         this.volume = DiskVolume.open(disk, unfinished, DiskCalls.Access.CREATE);
-        this.table = SortedTableMap.create(volume, Serializer.LONG, new BlockSerializer())
-                .pageSize(SnapshotLayout.PAGE_BYTES)
-                .nodeSize(SnapshotLayout.BLOCKS_IN_NODE)
-                .createFromSink();
+        this.format = format;
+        if (!acceptsBlocks()) {
+            useTable();
+        }
+    }
+
+    private SortedTableMap.Sink<Long, byte[]> useTable() {
+        if (table == null) {
+            Check.state(pages == null, "a snapshot cannot have both blocks and single znodes");
+            table = SortedTableMap.create(volume, Serializer.LONG, new BlockSerializer())
+                    .pageSize(SnapshotLayout.PAGE_BYTES)
+                    .nodeSize(SnapshotLayout.BLOCKS_IN_NODE)
+                    .createFromSink();
+            begin(SnapshotLayout.RECORDS_VERSION);
+        }
+        return table;
+    }
+
+    private void begin(int version) {
         beginBlock();
-        block.putInt(SnapshotLayout.VERSION).putLong(zxid);
+        block.putInt(version).putLong(zxid);
         endBlock(SnapshotLayout.HEADER);
+        earlySessions.forEach(session -> writeSession(session.id(), session.timeoutMillis()));
+        earlySessions.clear();
+    }
+
+    @Override
+    public boolean acceptsBlocks() {
+        return format == SnapshotFormat.BLOCKS;
+    }
+
+    @Override
+    public void block(ByteBuffer znodes) {
+        Check.state(table == null && !ended, "the snapshot does not accept blocks, has single znodes, or has ended");
+        if (pages == null) {
+            begin(SnapshotLayout.BLOCKS_VERSION);
+            endRecords();
+        }
+        endBlock(SnapshotLayout.TREE, znodes);
     }
 
     @Override
     public void session(long id, int timeoutMillis) {
-        Check.state(nodes == 0 && !ended, "sessions must be written before znodes");
+        Check.state(nodes == 0 && pages == null && !ended, "sessions must be written before znodes");
+        if (table == null) {
+            earlySessions.add(new Session(id, timeoutMillis));
+        } else {
+            writeSession(id, timeoutMillis);
+        }
+    }
+
+    private void writeSession(long id, int timeoutMillis) {
         ByteBuffer record = record(1 + Long.BYTES + Integer.BYTES);
         record.put(SnapshotLayout.SESSION).putLong(id).putInt(timeoutMillis);
         complete(record);
@@ -86,6 +137,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         Check.state(!ended, "the snapshot has already ended");
+        useTable();
         int list = listNumber(acl);
         byte[] pathBytes = path.getBytes(StandardCharsets.UTF_8);
         int dataLength = data == null ? -1 : data.remaining();
@@ -181,17 +233,30 @@ final class SnapshotFileWriter implements SnapshotWriter {
     }
 
     private void endBlock(byte kind) {
-        block.putInt(Integer.BYTES, sequence).put(2 * Integer.BYTES, kind);
-        byte[] bytes = Arrays.copyOf(block.array(), block.position());
-        int blockCrc = SnapshotLayout.crc(crc, zxid, bytes, bytes.length);
-        ByteBuffer.wrap(bytes).putInt(0, blockCrc);
+        endBlock(kind, NOTHING);
+    }
+
+    /** Writes the current block. In format 2, it continues with the bytes of {@code rest}. */
+    private void endBlock(byte kind, ByteBuffer rest) {
+        block.flip().putInt(Integer.BYTES, sequence).put(2 * Integer.BYTES, kind);
+        SnapshotLayout.crc(crc, zxid, block);
+        crc.update(rest.duplicate());
+        int blockCrc = (int) crc.getValue();
+        block.putInt(0, blockCrc);
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
-        try {
-            table.put((long) sequence, bytes);
-        } catch (DBException | AssertionError e) {
-            throw new StorageException("cannot write " + volume.path() + ": " + e, e);
+        if (table != null) {
+            try {
+                table.put((long) sequence, Arrays.copyOf(block.array(), block.limit()));
+            } catch (DBException | AssertionError e) {
+                throw new StorageException("cannot write " + volume.path() + ": " + e, e);
+            }
+        } else {
+            if (pages == null) {
+                pages = new SnapshotPages.Writer(volume, Arrays.copyOf(block.array(), block.limit()));
+            }
+            pages.put(block, rest);
         }
-        unforcedBytes += bytes.length;
+        unforcedBytes += block.limit() + rest.remaining();
         if (unforcedBytes >= FORCE_BYTES) {
             unforcedBytes = 0;
             volume.sync();
@@ -204,13 +269,14 @@ final class SnapshotFileWriter implements SnapshotWriter {
     @Override
     public void end(@Nullable Long digest) {
         Check.state(!ended, "the snapshot has already ended");
+        Runnable finish = pages == null ? useTable()::create : pages::finish;
         endRecords();
         block.putLong(sessions).putLong(nodes).putInt(sequence).putInt((int) crcOfCrcs.getValue());
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);
         endBlock(SnapshotLayout.FOOTER);
         try {
             // Writes the remaining data and the table header, then syncs.
-            table.create();
+            finish.run();
         } catch (DBException | AssertionError e) {
             throw new StorageException("cannot complete " + volume.path() + ": " + e, e);
         }

@@ -10,13 +10,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Stores each snapshot in its own file. A file gets its final name only when it is complete. */
 final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;
+    private final Supplier<SnapshotFormat> format;
 
     SnapshotFiles(DiskCalls disk, Path directory) {
+        this(disk, directory, () -> SnapshotFormat.RECORDS);
+    }
+
+    /** @param format selects the format at the start of each new snapshot */
+    SnapshotFiles(DiskCalls disk, Path directory, Supplier<SnapshotFormat> format) {
+        this.format = format;
         this.disk = disk;
         this.directory = directory;
     }
@@ -39,7 +47,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
-        return new SnapshotFileWriter(disk, path(zxid), zxid, whenOver);
+        return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), whenOver);
     }
 
     @Override

@@ -4,19 +4,20 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * On-disk format of a snapshot: a MapDB sorted table that maps the keys 0, 1, 2, ... to blocks. The table has no
- * checksums, so each block has its own. All integers are big-endian. A text is an int length in bytes followed by
- * UTF-8.
+ * On-disk format of a snapshot: a sequence of checksummed blocks. Format 1 keeps them in a MapDB sorted table under the
+ * keys 0, 1, 2, ... Format 2 keeps them in {@link SnapshotPages}, and has TREE blocks instead of ACL and NODE records.
+ * All integers are big-endian. A text is an int length in bytes followed by UTF-8.
  *
  * <pre>
  *   block      int crc (CRC32C of the snapshot's zxid and everything after this field)
- *              int sequence (the key in the table)
+ *              int sequence (0, 1, 2, ...)
  *              byte kind, then by kind:
  *   HEADER     int version, long zxid
  *   RECORDS    whole records
  *   PART       a fragment of a record that is too large for one block; more fragments follow
  *   LAST_PART  the last fragment
- *   FOOTER     long sessions, long nodes, int number of preceding blocks, int CRC32C of their crc fields,
+ *   TREE       one block of {@link io.zookit.wire.block.BlockEncoder}, of any length
+ *   FOOTER     long sessions, long NODE records, int number of preceding blocks, int CRC32C of their crc fields,
  *              byte hasDigest, long digest
  *
  *   record     byte type, then by type:
@@ -28,13 +29,15 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 final class SnapshotLayout {
-    static final int VERSION = 1;
+    static final int RECORDS_VERSION = 1;
+    static final int BLOCKS_VERSION = 2;
 
     static final byte HEADER = 1;
     static final byte RECORDS = 2;
     static final byte PART = 3;
     static final byte LAST_PART = 4;
     static final byte FOOTER = 5;
+    static final byte TREE = 6;
 
     static final byte SESSION = 1;
     static final byte ACL = 2;
@@ -66,12 +69,12 @@ final class SnapshotLayout {
 
     /**
      * Computes the checksum of a block. It covers the zxid and the sequence number, so a block from another snapshot or
-     * position is invalid.
+     * position is invalid. The caller may add further bytes of the block to {@code crc}.
      */
-    static int crc(CRC32C crc, long zxid, byte[] block, int length) {
+    static int crc(CRC32C crc, long zxid, ByteBuffer block) {
         crc.reset();
         crc.update(ByteBuffer.allocate(Long.BYTES).putLong(0, zxid));
-        crc.update(block, Integer.BYTES, length - Integer.BYTES);
+        crc.update(block.slice(Integer.BYTES, block.limit() - Integer.BYTES));
         return (int) crc.getValue();
     }
 }

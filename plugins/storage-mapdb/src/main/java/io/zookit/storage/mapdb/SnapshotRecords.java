@@ -5,21 +5,25 @@ import io.zookit.model.Id;
 import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.wire.WireFormatException;
+import io.zookit.wire.block.BlockDecoder;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the records of a snapshot and passes them to a sink. */
+/** Decodes the records and tree blocks of a snapshot and passes them to a sink. */
 final class SnapshotRecords {
     private static final int ACL_ENTRY_BYTES_MIN = 3 * Integer.BYTES;
 
     private final SnapshotSink sink;
     private final Function<String, CorruptStorageException> damaged;
     private final List<List<Acl>> lists = new ArrayList<>();
+    private @Nullable Consumer<ByteBuffer> blocks;
     private long sessions;
     private long nodes;
 
@@ -43,6 +47,9 @@ final class SnapshotRecords {
 
     /** Decodes complete records whose checksum has already been verified. */
     void take(ByteBuffer bytes) {
+        if (blocks != null) {
+            throw damaged.apply("records follow a tree block");
+        }
         ByteBuffer readOnly = bytes.asReadOnlyBuffer();
         while (bytes.hasRemaining()) {
             byte type = bytes.get();
@@ -52,6 +59,21 @@ final class SnapshotRecords {
                 case SnapshotLayout.NODE -> node(bytes, readOnly);
                 default -> throw damaged.apply("a record is of the unknown type " + type);
             }
+        }
+    }
+
+    /** Passes on a tree block whose checksum has already been verified, decoded if the sink requires that. */
+    void block(ByteBuffer bytes) {
+        if (nodes > 0) {
+            throw damaged.apply("a tree block follows znode records");
+        }
+        if (blocks == null) {
+            blocks = sink.acceptsBlocks() ? sink::block : new BlockDecoder(sink::node)::decode;
+        }
+        try {
+            blocks.accept(bytes.slice());
+        } catch (WireFormatException malformed) {
+            throw damaged.apply(String.valueOf(malformed.getMessage()));
         }
     }
 

@@ -12,6 +12,8 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.SimulatedDisk;
+import io.zookit.wire.block.BlockContent;
+import io.zookit.wire.block.BlockEncoder;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,25 +24,34 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Bytes of a snapshot that change after it was written: it is refused, or they did not matter. */
-final class SnapshotDamageTest {
+class SnapshotDamageTest {
     private static final Path FILE = Storages.snapshotFile(5);
 
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final MapdbStorage storage = Storages.on(disk);
+    private final MapdbStorage storage = Storages.withBlocks(disk);
+
+    boolean usesBlocks() {
+        return false;
+    }
 
     @BeforeEach
     void writeSnapshot() {
         storage.open();
         try (SnapshotWriter writer = storage.snapshots().write(5)) {
             writer.session(1, 4_000);
+            BlockEncoder encoder = new BlockEncoder(0, writer::block);
+            BlockContent znodes = usesBlocks() ? encoder : writer::node;
             PersistedStat stat = new PersistedStat(1, 2, 3, 4, 5, 6, 7, 8, 9);
             Random random = new Random(5);
             for (int i = 0; i < 20; i++) {
                 byte[] data = new byte[random.nextInt(2_000)];
                 random.nextBytes(data);
-                writer.node("/" + i, ByteBuffer.wrap(data), Acl.OPEN_UNSAFE, stat);
+                znodes.node("/" + i, ByteBuffer.wrap(data), Acl.OPEN_UNSAFE, stat);
             }
-            writer.node("/large", ByteBuffer.allocate(300_000).put(7, (byte) 1), Acl.READ_UNSAFE, stat);
+            znodes.node("/large", ByteBuffer.allocate(300_000).put(7, (byte) 1), Acl.READ_UNSAFE, stat);
+            if (usesBlocks()) {
+                encoder.flush();
+            }
             writer.end(3L);
         }
     }
@@ -69,6 +80,7 @@ final class SnapshotDamageTest {
     @Test
     void aChangedByteIsFoundOrDidNotMatter() {
         List<Object> whole = read();
+        assertEquals(23, whole.size());
         int length = disk.content(FILE).length;
         Random random = new Random(3);
         int found = 0;

@@ -21,11 +21,20 @@ final class Storages {
     }
 
     static MapdbStorage with(DiskCalls disk, LogOptions options) {
+        return with(disk, options, null);
+    }
+
+    static MapdbStorage withBlocks(DiskCalls disk) {
+        return with(disk, OPTIONS, SnapshotFormat.BLOCKS);
+    }
+
+    static MapdbStorage with(DiskCalls disk, LogOptions options, SnapshotFormat format) {
         return new MapdbStorage(
                 disk,
                 DATA,
                 LOG,
                 options,
+                format,
                 ServerClock.system(),
                 42,
                 directory -> new InlineSpares(disk, directory, options.segmentBytes()));
@@ -46,6 +55,7 @@ final class Storages {
                 directory,
                 directory,
                 new LogOptions(segmentBytes, true, 10_000),
+                null,
                 ServerClock.system(),
                 1,
                 place -> new BackgroundSpareSegments(disk, ServerClock.system(), place, segmentBytes, Thread::new));

@@ -66,15 +66,25 @@ public interface SnapshotSink {
      */
     void end(@Nullable Long digest);
 
-    /** Returns a sink that ignores the content, and runs a task for each znode. */
-    static SnapshotSink discarding(Runnable perZnode) {
+    /** Returns a sink that ignores the content, and runs a task for each znode or block. Blocks are not decoded. */
+    static SnapshotSink discarding(Runnable progress) {
         return new SnapshotSink() {
             @Override
             public void session(long id, int timeoutMillis) {}
 
             @Override
             public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-                perZnode.run();
+                progress.run();
+            }
+
+            @Override
+            public boolean acceptsBlocks() {
+                return true;
+            }
+
+            @Override
+            public void block(ByteBuffer block) {
+                progress.run();
             }
 
             @Override

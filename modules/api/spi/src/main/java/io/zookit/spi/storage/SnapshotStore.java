@@ -64,14 +64,14 @@ public interface SnapshotStore {
     }
 
     /**
-     * Verifies a snapshot by reading all of it.
+     * Verifies a snapshot by reading all of it. Blocks are checked against their checksums, but not decoded.
      *
-     * @param perZnode runs for each znode, and may throw an exception to abort the check
+     * @param progress runs for each znode or block, and may throw an exception to abort the check
      * @return the reason why the snapshot cannot be read, or empty if it is valid
      */
-    static Optional<StorageException> verify(SnapshotStore store, long zxid, Runnable perZnode) {
+    static Optional<StorageException> verify(SnapshotStore store, long zxid, Runnable progress) {
         try {
-            store.read(zxid, SnapshotSink.discarding(perZnode));
+            store.read(zxid, SnapshotSink.discarding(progress));
             return Optional.empty();
         } catch (StorageException unreadable) {
             return Optional.of(unreadable);

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards a snapshot to another sink and counts its znodes. One thread writes, and any thread may read the count. */
+/** Forwards a snapshot to another sink and counts its znodes or blocks. Any thread may read the count. */
 final class CountingSink implements SnapshotSink {
     private final SnapshotSink next;
-    private final AtomicLong znodes = new AtomicLong();
+    private final AtomicLong count = new AtomicLong();
 
     CountingSink(SnapshotSink next) {
         this.next = next;
     }
 
-    long znodes() {
-        return znodes.getOpaque();
+    long count() {
+        return count.getOpaque();
     }
 
     @Override
@@ -28,8 +28,19 @@ final class CountingSink implements SnapshotSink {
 
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        znodes.setOpaque(znodes.getPlain() + 1);
+        count.setOpaque(count.getPlain() + 1);
         next.node(path, data, acl, stat);
+    }
+
+    @Override
+    public boolean acceptsBlocks() {
+        return next.acceptsBlocks();
+    }
+
+    @Override
+    public void block(ByteBuffer block) {
+        count.setOpaque(count.getPlain() + 1);
+        next.block(block);
     }
 
     @Override

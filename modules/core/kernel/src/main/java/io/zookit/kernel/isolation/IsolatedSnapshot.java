@@ -33,6 +33,16 @@ record IsolatedSnapshot(SnapshotWriter given, ContextLoader context) implements 
     }
 
     @Override
+    public boolean acceptsBlocks() {
+        return context.call(given::acceptsBlocks);
+    }
+
+    @Override
+    public void block(ByteBuffer block) {
+        context.run(() -> given.block(block));
+    }
+
+    @Override
     public void mayHoldLater(long zxid) {
         context.run(() -> given.mayHoldLater(zxid));
     }

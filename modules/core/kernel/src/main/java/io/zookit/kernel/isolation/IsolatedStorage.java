@@ -36,10 +36,10 @@ public final class IsolatedStorage implements Storage {
         this.context = context;
     }
 
-    /** Returns the number of znodes that a thread has read from its current snapshot, or 0 if it reads none. */
-    public long znodesRead(Thread thread) {
+    /** Returns how many znodes or blocks a thread has read from its current snapshot, or 0 if it reads none. */
+    public long readProgress(Thread thread) {
         CountingSink sink = reads.get(thread);
-        return sink == null ? 0 : sink.znodes();
+        return sink == null ? 0 : sink.count();
     }
 
     @Override
