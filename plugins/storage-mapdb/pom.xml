@@ -18,9 +18,11 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-disk</artifactId>
         </dependency>
+        <!-- Provided by the server, which encodes the snapshot blocks. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>org.mapdb</groupId>
