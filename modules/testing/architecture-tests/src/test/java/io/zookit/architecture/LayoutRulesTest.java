@@ -171,6 +171,7 @@ class LayoutRulesTest {
                             "io.zookit.model",
                             "io.zookit.disk",
                             "io.zookit.kernel",
+                            "io.zookit.wire",
                             "org.junit.jupiter.api")));
 
     /** Reason: which module may know which is the architecture; a new arrow is a decision, not an import. */

@@ -214,6 +214,16 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
         }
 
         @Override
+        public boolean acceptsBlocks() {
+            return writer.acceptsBlocks();
+        }
+
+        @Override
+        public void block(ByteBuffer block) {
+            writer.block(block);
+        }
+
+        @Override
         public void mayHoldLater(long zxid) {
             writer.mayHoldLater(zxid);
         }

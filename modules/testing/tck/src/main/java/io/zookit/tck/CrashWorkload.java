@@ -115,7 +115,7 @@ final class CrashWorkload {
 
     private void snapshot(Storage storage) {
         snapshotBegun = 1 + (snapshots.isEmpty() ? 0 : snapshots.last());
-        try (SnapshotWriter writer = storage.snapshots().write(snapshotBegun)) {
+        try (SnapshotWriter writer = BlockEncodingWriter.of(storage.snapshots().write(snapshotBegun))) {
             writeSnapshot(snapshotBegun, writer);
         }
         snapshots.add(snapshotBegun);

@@ -30,8 +30,12 @@ public abstract class SnapshotStoreContract extends StorageContract {
         return storage().snapshots();
     }
 
+    private SnapshotWriter writer(long zxid) {
+        return BlockEncodingWriter.of(snapshots().write(zxid));
+    }
+
     private void write(long zxid, int nodes) {
-        try (SnapshotWriter writer = snapshots().write(zxid)) {
+        try (SnapshotWriter writer = writer(zxid)) {
             WrittenSnapshot.writeRandom(zxid, nodes, writer);
         }
     }
@@ -64,6 +68,27 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    void singleZnodesAreAcceptedEvenIfBlocksAre() {
+        try (SnapshotWriter writer = snapshots().write(7)) {
+            WrittenSnapshot.writeRandom(7, 500, writer);
+        }
+        assertReadable(7, 500);
+    }
+
+    /** Applies only to a store that accepts blocks. */
+    @Test
+    void blocksCanBeCopiedWithoutDecoding() {
+        write(7, 2_000);
+        try (SnapshotWriter writer = snapshots().write(8)) {
+            if (!writer.acceptsBlocks()) {
+                return;
+            }
+            snapshots().read(7, writer);
+        }
+        assertEquals(read(7).calls(), read(8).calls());
+    }
+
+    @Test
     void aLargeSnapshotIsReadAsItWasWritten() {
         write(8, 20_000);
         fixture().reopen();
@@ -87,7 +112,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
 
     @Test
     void aSnapshotOfNothingIsASnapshot() {
-        try (SnapshotWriter writer = snapshots().write(0)) {
+        try (SnapshotWriter writer = writer(0)) {
             writer.end(null);
         }
         WrittenSnapshot expected = new WrittenSnapshot();
@@ -101,7 +126,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
         int[] sizes = {0, 1, 30_000, 32_000, 32_500, 32_600, 32_700, 33_000, 65_536, 1_000_000, 5, 3_000_000, 1};
         WrittenSnapshot expected = new WrittenSnapshot();
         Random random = new Random(1);
-        try (SnapshotWriter writer = snapshots().write(5)) {
+        try (SnapshotWriter writer = writer(5)) {
             for (int size : sizes) {
                 ByteBuffer data = ByteBuffer.wrap(LogRecords.record(size, size + 4), 2, size);
                 var stat = WrittenSnapshot.stat(random);
@@ -120,7 +145,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
         Random random = new Random(2);
         Acl[] entries = new Acl[3_000];
         Arrays.setAll(entries, i -> WrittenSnapshot.someAcl(4 * i + 1).get(0));
-        try (SnapshotWriter writer = snapshots().write(5)) {
+        try (SnapshotWriter writer = writer(5)) {
             for (List<Acl> acl : List.of(List.<Acl>of(), List.of(entries), Acl.OPEN_UNSAFE, List.of(entries.clone()))) {
                 var stat = WrittenSnapshot.stat(random);
                 writer.node("/" + "p".repeat(100_000), null, acl, stat);
@@ -146,7 +171,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     @Test
     void aSnapshotIsNotThereBeforeItsEnd() {
         write(1, 10);
-        try (SnapshotWriter writer = snapshots().write(2)) {
+        try (SnapshotWriter writer = writer(2)) {
             WrittenSnapshot.writeNodes(new Random(3), 2_000, writer);
             assertEquals(List.of(1L), snapshots().zxids());
             assertReadable(1, 10);
@@ -172,7 +197,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     void anIncompleteSnapshotDoesNotSurviveACrash() {
         needs(StorageCapability.CRASH);
         write(1, 10);
-        SnapshotWriter writer = snapshots().write(2);
+        SnapshotWriter writer = writer(2);
         WrittenSnapshot.writeNodes(new Random(3), 5_000, writer);
         fixture().crash();
         assertEquals(List.of(1L), snapshots().zxids());
@@ -181,7 +206,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
 
     @Test
     void theLaterSnapshotOfOneZxidCounts() {
-        try (SnapshotWriter writer = snapshots().write(6)) {
+        try (SnapshotWriter writer = writer(6)) {
             WrittenSnapshot.writeRandom(99, 50, writer);
         }
         write(6, 20);
@@ -256,7 +281,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     private void writeMarked(long zxid) {
-        try (SnapshotWriter writer = snapshots().write(zxid)) {
+        try (SnapshotWriter writer = writer(zxid)) {
             Random random = new Random(zxid);
             WrittenSnapshot.writeNodes(random, 500, writer);
             writer.node("/marked", ByteBuffer.wrap(MARKED), Acl.OPEN_UNSAFE, WrittenSnapshot.stat(random));

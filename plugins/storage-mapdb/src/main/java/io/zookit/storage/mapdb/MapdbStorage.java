@@ -103,8 +103,8 @@ final class MapdbStorage extends StorageOnDisk {
         ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
         // A corrupt value must fail the startup rather than every snapshot.
         SnapshotFormat.stored(values);
-        SnapshotFiles snapshots =
-                new SnapshotFiles(disk, directories.data(), () -> SnapshotFormat.select(format, values));
+        SnapshotFiles snapshots = new SnapshotFiles(
+                disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid());
         SnapshotGap gap = new SnapshotGap(snapshots, values);
         SpareSegments opened = directories.closing(spares.apply(directories.log()));
         source = opened;

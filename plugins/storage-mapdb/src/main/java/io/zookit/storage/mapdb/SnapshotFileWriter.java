@@ -17,19 +17,27 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.mapdb.DBException;
 import org.mapdb.Serializer;
 import org.mapdb.SortedTableMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory. The
  * file has format 2 if the znodes arrive as blocks, and otherwise format 1. Not thread-safe.
  */
 final class SnapshotFileWriter implements SnapshotWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFileWriter.class);
+
     /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 1L << 20;
+
+    /** The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state. */
+    private static final long FORCE_BYTES_AHEAD_OF_LOG = 16L << 20;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -40,6 +48,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final Runnable closed;
     private final DiskVolume volume;
     private final SnapshotFormat format;
+    private final LongSupplier loggedZxid;
     private final CRC32C crc = new CRC32C();
     private final CRC32C crcOfCrcs = new CRC32C();
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
@@ -66,9 +75,11 @@ final class SnapshotFileWriter implements SnapshotWriter {
      * Creates the temporary file.
      *
      * @param target the final path of the snapshot
+     * @param loggedZxid supplies the last zxid of the log
      * @param closed runs once when the writer is closed
      */
-    SnapshotFileWriter(DiskCalls disk, Path target, long zxid, SnapshotFormat format, Runnable closed) {
+    SnapshotFileWriter(
+            DiskCalls disk, Path target, long zxid, SnapshotFormat format, LongSupplier loggedZxid, Runnable closed) {
         this.disk = disk;
         this.directory = java.util.Objects.requireNonNull(target.getParent());
         this.target = target;
@@ -77,6 +88,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         Path unfinished = UnfinishedFiles.of(target);
         this.volume = DiskVolume.open(disk, unfinished, DiskCalls.Access.CREATE);
         this.format = format;
+        this.loggedZxid = loggedZxid;
         if (!acceptsBlocks()) {
             useTable();
         }
@@ -137,7 +149,13 @@ final class SnapshotFileWriter implements SnapshotWriter {
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         Check.state(!ended, "the snapshot has already ended");
-        useTable();
+        if (table == null) {
+            useTable();
+            LOG.warn(
+                    "Writing {} as records although snapshotFormat is blocks: the snapshot comes from a leader"
+                            + " or a storage wrapper that does not provide blocks",
+                    target);
+        }
         int list = listNumber(acl);
         byte[] pathBytes = path.getBytes(StandardCharsets.UTF_8);
         int dataLength = data == null ? -1 : data.remaining();
@@ -257,7 +275,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
             pages.put(block, rest);
         }
         unforcedBytes += block.limit() + rest.remaining();
-        if (unforcedBytes >= FORCE_BYTES) {
+        if (unforcedBytes
+                >= (pages != null && zxid > loggedZxid.getAsLong() ? FORCE_BYTES_AHEAD_OF_LOG : FORCE_BYTES)) {
             unforcedBytes = 0;
             volume.sync();
         }

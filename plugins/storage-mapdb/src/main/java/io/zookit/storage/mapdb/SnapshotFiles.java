@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Stores each snapshot in its own file. A file gets its final name only when it is complete. */
@@ -17,14 +18,16 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;
     private final Supplier<SnapshotFormat> format;
+    private final LongSupplier loggedZxid;
 
     SnapshotFiles(DiskCalls disk, Path directory) {
-        this(disk, directory, () -> SnapshotFormat.RECORDS);
+        this(disk, directory, () -> SnapshotFormat.RECORDS, () -> 0);
     }
 
     /** @param format selects the format at the start of each new snapshot */
-    SnapshotFiles(DiskCalls disk, Path directory, Supplier<SnapshotFormat> format) {
+    SnapshotFiles(DiskCalls disk, Path directory, Supplier<SnapshotFormat> format, LongSupplier loggedZxid) {
         this.format = format;
+        this.loggedZxid = loggedZxid;
         this.disk = disk;
         this.directory = directory;
     }
@@ -47,7 +50,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
-        return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), whenOver);
+        return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), loggedZxid, whenOver);
     }
 
     @Override

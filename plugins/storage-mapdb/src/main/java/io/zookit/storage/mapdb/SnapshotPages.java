@@ -26,6 +26,7 @@ final class SnapshotPages {
 
     private static final int MARK_OFFSET = 40;
     private static final long TABLE_MAGIC = 0x4a0aL << 48;
+    private static final int TABLE_SIZE_OFFSET = 16;
     private static final int TABLE_HEADER_BYTES = 64;
 
     /** Marks the last byte of a variable-length integer of MapDB. */
@@ -87,11 +88,12 @@ final class SnapshotPages {
             }
         }
 
-        /** Writes the last page and the page count, then syncs. */
+        /** Writes the last page and the counts in the table header, then syncs. */
         void finish() {
             append(ByteBuffer.allocate(lengths.capacity()));
             page.put(new byte[page.remaining()]);
             volume.putData(pages * PAGE_BYTES, page.flip());
+            volume.putLong(TABLE_SIZE_OFFSET, pages + 1);
             volume.putLong(SnapshotLayout.TABLE_PAGE_COUNT_OFFSET, pages);
             volume.sync();
         }

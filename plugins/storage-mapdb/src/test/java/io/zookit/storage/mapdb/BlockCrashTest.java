@@ -1,0 +1,12 @@
+package io.zookit.storage.mapdb;
+
+import io.zookit.disk.DiskCalls;
+import io.zookit.spi.storage.Storage;
+import io.zookit.tck.CrashContract;
+
+final class BlockCrashTest extends CrashContract {
+    @Override
+    protected Storage newStorage(DiskCalls disk) {
+        return Storages.withBlocks(disk);
+    }
+}
