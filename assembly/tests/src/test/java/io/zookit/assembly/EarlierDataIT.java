@@ -3,12 +3,16 @@ package io.zookit.assembly;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -19,6 +23,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +56,50 @@ class EarlierDataIT {
                 client.zk().delete("/app/later", -1);
                 assertWhole(client.zk());
             }
+        }
+    }
+
+    /** The archive holds the same data with snapshots in format 2. */
+    @Test
+    void blockSnapshotsLoadConvertAndFallBackWhenCorrupt() throws Exception {
+        Path data = directory.resolve("data");
+        Path newest = data.resolve("mapdb-1/snapshot.000000000000001c");
+        unpack(Path.of("src/test/data/storage-mapdb-blocks.zip"), data);
+        assertRecoversFrom("0x1c");
+
+        FileTime written = Files.getLastModifiedTime(newest);
+        for (String format : List.of("records", "blocks")) {
+            convert(format, data).expect(0, "converted " + newest);
+            assertEquals(
+                    format.equals("blocks"),
+                    Files.readString(newest, StandardCharsets.ISO_8859_1).contains("ZKBLOCKS"));
+            assertTrue(Files.readString(data.resolve("mapdb-1/value.snapshotFormat"))
+                    .endsWith(format));
+            assertEquals(written.toMillis(), Files.getLastModifiedTime(newest).toMillis());
+        }
+
+        byte[] corrupt = Files.readAllBytes(newest);
+        corrupt[500] ^= 1;
+        Files.write(newest, corrupt);
+        assertRecoversFrom("0x9");
+        convert("records", directory.resolve("zoo.cfg")).expect(2, "would undo the conversion");
+        convert("records", data).expect(1, "skipped " + newest, "fails the checksum", "converted ");
+    }
+
+    private ToolRun convert(String format, Path location) throws Exception {
+        return ToolRun.tool(directory, Map.of(), "convert", "--snapshot-format", format, location.toString());
+    }
+
+    private void assertRecoversFrom(String snapshot) throws Exception {
+        try (Server server =
+                Server.start(Distribution.built(), directory, TTL, "storage.mapdb.snapshotFormat=blocks")) {
+            assertTrue(
+                    server.process().text().contains("(snapshot " + snapshot + ","),
+                    server.process().text());
+            try (Client client = Client.connect(server)) {
+                assertWhole(client.zk());
+            }
+            server.process().kill();
         }
     }
 

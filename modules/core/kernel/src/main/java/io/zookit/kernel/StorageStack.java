@@ -53,6 +53,13 @@ final class StorageStack {
             return provider.create(context);
         }
         if (layer <= codecs && provider instanceof StorageCodecProvider codec) {
+            config.entry("storage.mapdb.snapshotFormat")
+                    .filter(entry ->
+                            layers.get(0).equals("mapdb") && entry.value().equalsIgnoreCase("blocks"))
+                    .ifPresent(entry -> {
+                        throw new SettingException(entry.shown() + ": a storage with the codec " + codec.id()
+                                + " cannot use this format. Remove the key.");
+                    });
             Storage inner =
                     layer == 1 ? new Nested(top, List.of(context.dataDirectory(), context.logDirectory())) : top;
             return StorageAdapters.encoded(

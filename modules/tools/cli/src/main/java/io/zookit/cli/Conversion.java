@@ -43,7 +43,7 @@ final class Conversion {
     }
 
     /** A fingerprint for comparing two states. */
-    private record Sum(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
+    record Sum(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
         static Sum of(StoredState state) {
             return new Sum(
                     state.zxid(),
@@ -51,6 +51,19 @@ final class Conversion {
                     state.tree().nodeCount(),
                     state.tree().approximateDataBytes(),
                     new TreeMap<>(state.sessions()));
+        }
+
+        /** Reads a copy back, and throws a {@link ToolException} if it differs. */
+        void verify(Storage copy) {
+            if (!equals(of(StoredState.ofSnapshot(copy.snapshots(), zxid)))) {
+                throw new ToolException("the data written to " + copy.location()
+                        + " failed verification and was removed. Check the disk");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return nodeCount + " znodes, " + sessions.size() + " sessions, digest " + digest;
         }
     }
 
@@ -151,13 +164,8 @@ final class Conversion {
     }
 
     private void compare(Sum sum, Storage copy) {
-        Sum written = Sum.of(StoredState.ofSnapshot(copy.snapshots(), sum.zxid()));
-        if (!written.equals(sum)) {
-            throw new ToolException(
-                    "the data written to " + copy.location() + " failed verification and was removed. Check the disk");
-        }
-        out.println("compared: " + written.nodeCount() + " znodes, "
-                + written.sessions().size() + " sessions, digest " + written.digest() + ", now in " + copy.location());
+        sum.verify(copy);
+        out.println("compared: " + sum + ", now in " + copy.location());
         out.flush();
     }
 

@@ -1,18 +1,22 @@
 package io.zookit.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /**
  * Copies data from one storage plugin to another: the state as one snapshot, plus the metadata values. The copy is read
- * back and compared before success is reported, and any failure leaves the target unchanged.
+ * back and compared before success is reported, and any failure leaves the target unchanged. Without a target, changes
+ * the format of the snapshots in place.
  */
 @Command(
         name = "convert",
@@ -30,22 +34,43 @@ final class ConvertCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FROM", description = "The source: " + Main.PLACE)
     private String from = "";
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The destination, in the same form.")
-    private String to = "";
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "The destination, in the same form.")
+    private @Nullable String to;
 
     @Option(
             names = "--set-aside",
             description = "If TO already contains data, rename its directory first. Nothing is deleted.")
     private boolean setAside;
 
+    @Option(
+            names = "--snapshot-format",
+            paramLabel = "FORMAT",
+            description = "The snapshot format of a mapdb storage: records or blocks. Without TO, convert the snapshots"
+                    + " of FROM in place and keep its log.")
+    private @Nullable String format;
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Main tools = Console.require(main);
         PrintWriter out = Console.require(spec).commandLine().getOut();
-        DataLocation target = DataLocation.parse(to, tools);
+        if (format != null && !List.of("records", "blocks").contains(format)) {
+            throw new ToolException("--snapshot-format must be records or blocks, not " + format, Main.EXIT_INVALID);
+        }
+        if (to == null && (format == null || setAside)) {
+            throw new ParameterException(Console.require(spec).commandLine(), "Missing required parameter: 'TO'");
+        }
+        DataLocation target = DataLocation.parse(to == null ? from : to, tools);
+        if (format != null) {
+            target = SnapshotConversion.withFormat(target, format);
+        }
         DataLocation origin = DataLocation.parse(from, tools);
         try (DataLocation.Opened source = origin.open(tools)) {
             Console.printRepairs(source.storage(), out);
+            if (to == null && format != null) {
+                return new SnapshotConversion(tools, target, format, out).run(source.storage())
+                        ? Main.EXIT_NORMAL
+                        : Main.EXIT_FINDINGS;
+            }
             new Conversion(tools, origin, target, setAside, out).run(source.storage());
         }
         return Main.EXIT_NORMAL;

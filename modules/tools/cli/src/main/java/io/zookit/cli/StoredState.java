@@ -45,6 +45,7 @@ final class StoredState {
     private final SortedMap<Long, Integer> sessions = new TreeMap<>();
     private final List<String> remarks = new ArrayList<>();
     private long snapshotZxid;
+    private boolean snapshotHasDigest;
     private long replayed;
     private long exactFrom;
     private long mismatches;
@@ -111,6 +112,7 @@ final class StoredState {
         snapshots.read(zxid, loading);
         loading.loader.finish(zxid);
         snapshotZxid = zxid;
+        snapshotHasDigest = loading.digest != null;
         if (loading.digest != null && loading.digest != tree.digest()) {
             throw new CorruptStorageException("snapshot of " + Zxid.text(zxid) + ": recorded digest " + loading.digest
                     + ", computed digest " + tree.digest());
@@ -274,6 +276,10 @@ final class StoredState {
     /** Returns the zxid of the loaded snapshot, or 0 if there was none. */
     long snapshotZxid() {
         return snapshotZxid;
+    }
+
+    boolean snapshotHasDigest() {
+        return snapshotHasDigest;
     }
 
     /** Returns the number of transactions replayed from the log. */

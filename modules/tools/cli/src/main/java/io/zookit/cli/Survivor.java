@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ record Survivor(
         StoredExtent extent,
         Map<String, byte[]> values,
         boolean incomplete) {
-    private static final String SESSION_SECRET = "sessionSecret";
+    private static final List<String> KEPT_VALUES = List.of("sessionSecret", SnapshotConversion.FORMAT);
 
     static Survivor read(Config config, Storage storage) {
         long id = serverId(config);
@@ -63,13 +64,14 @@ record Survivor(
                 .filter(line -> line.voter() && line.id() != id)
                 .distinct()
                 .toList();
-        byte[] secret = storage.values().get(SESSION_SECRET);
+        Map<String, byte[]> values = new TreeMap<>();
+        KEPT_VALUES.forEach(name -> values.computeIfAbsent(name, storage.values()::get));
         return new Survivor(
                 self,
                 others,
                 state,
                 StoredExtent.of(storage),
-                secret == null ? Map.of() : Map.of(SESSION_SECRET, secret),
+                values,
                 List.of("yes", "part").contains(text(storage.values().get("unsynced"))));
     }
 
