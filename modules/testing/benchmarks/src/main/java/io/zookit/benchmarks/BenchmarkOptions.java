@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param warmUp the longest warm-up of a row, or {@code null} for the default
  * @param attached the running servers of {@code --load}, or {@code null} in other modes
  * @param znodes the number of znodes that the memory trial loads
+ * @param shape the name of the large tree's {@link TreeShape}
+ * @param measures the number of rounds of each selected measure of the large tree
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
  * @param slowDiskSource the C source of the library that delays file syncs, or {@code null} if the trial needs none
@@ -34,6 +39,8 @@ record BenchmarkOptions(
         @Nullable Duration warmUp,
         @Nullable RunningServers attached,
         int znodes,
+        String shape,
+        Map<LargeTreeMeasure, Integer> measures,
         Path directory,
         @Nullable Path chart,
         @Nullable Path slowDiskSource) {
@@ -55,9 +62,9 @@ record BenchmarkOptions(
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
               --comeback           the time until all clients of a killed leader are served by the other two servers
               --sessions           short for --all --only sessions,watches
-              --large              restart, write stalls, snapshots and crash recovery with a tree of --znodes; only Zookit servers.
-                                   Keeps the tree in --directory for later runs
-              --large-follower     the time until an empty follower has received that tree and serves
+              --large              restart, new follower, snapshots, heap and crash recovery with a tree of --znodes and --shape.
+                                   List the oldest build last. Keeps the trees in --directory for later runs
+              --large-follower     short for --large --only follower
               --growth             CPU time of requests as znodes, children, sessions and watches grow; --chart FILE.svg draws it
               --profile            CPU time and top frames of each thread, for the rows of --only
               --ensemble-profile   the same on three servers
@@ -66,23 +73,29 @@ record BenchmarkOptions(
             Options:
               --only LIST          scenarios: get-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
                                    (value bytes, then connections x requests in flight). --all, --load and the profiles also accept
-                                   sessions, watches, children-N and discovery; the suffix @3 selects three servers. --all also
-                                   accepts the prefix cold-, restart@3, failover@3, and the groups targets and basics
+                                   sessions, watches, children-N, discovery, and get-in-N, set-in-N, create-in-N, delete-in-N and
+                                   list-in-N (directories of N children); the suffix @3 selects three servers. --all also accepts
+                                   the prefix cold-, restart@3, failover@3, and the groups targets, basics and directories.
+                                   --large accepts restart, follower, snapshot, stall, heap and crash, each with an optional :ROUNDS
               --rounds N           measurements on each server (3; 5 with --all)
-              --seconds N          length of one measurement (4; 1 with --all; 20 with --isolation, --snapshots and --profile)
+              --seconds N          length of one measurement, such as 0.5 (4; 1 with --all; 20 with --isolation, --large,
+                                   --snapshots and --profile)
               --warm-up N          longest warm-up of a row in seconds, for --all and the profiles
               --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
                                    --growth, --large and the profiles only zookit)
               --server NAME=CMD    defines a server; {config} and {directory} are replaced, and CMD must exec the server
               --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
+              --set [NAME:]KEY=VALUE    sets a configuration key of all servers, or of the named one; repeatable
               --ports LIST         the loopback client ports for --load
               --pids LIST          the process ids for --load
               --znodes N           znodes loaded by --memory, --snapshots, --growth and --large (1000000)
+              --shape NAME         the tree of --large: flat or clickhouse (flat)
               --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC)
               --directory DIR      parent of the data directories, which selects the disk (target/servers)
               --build              rebuild the distribution
             """;
 
+    private static final Pattern SETTING = Pattern.compile("(?:([^:=]+):)?([^:=]+)=(.*)");
     private static final String JAVA_OPTIONS = "-Xmx2g -XX:+UseG1GC";
 
     /** The JVM options that avoid safepoint bias in profiler samples. */
@@ -106,7 +119,6 @@ record BenchmarkOptions(
         COMEBACK,
         GROWTH,
         LARGE,
-        LARGE_FOLLOWER,
         PROFILE,
         ENSEMBLE_PROFILE,
         TLS_PROFILE;
@@ -139,6 +151,7 @@ record BenchmarkOptions(
         Map<String, String> values = new LinkedHashMap<>();
         List<ServerCommand> further = new ArrayList<>();
         List<String> distributions = new ArrayList<>();
+        List<String> settings = new ArrayList<>();
         for (int index = 0; index < words.size(); index++) {
             String word = words.get(index);
             switch (word) {
@@ -160,7 +173,11 @@ record BenchmarkOptions(
                     values.put("--only", "sessions,watches");
                 }
                 case "--large" -> mode = Mode.LARGE;
-                case "--large-follower" -> mode = Mode.LARGE_FOLLOWER;
+                case "--large-follower" -> {
+                    mode = Mode.LARGE;
+                    values.put("--only", "follower");
+                }
+                case "--set" -> settings.add(valueAfter(words, index++));
                 case "--growth" -> mode = Mode.GROWTH;
                 case "--profile" -> mode = Mode.PROFILE;
                 case "--ensemble-profile" -> mode = Mode.ENSEMBLE_PROFILE;
@@ -174,6 +191,7 @@ record BenchmarkOptions(
                         "--seconds",
                         "--servers",
                         "--znodes",
+                        "--shape",
                         "--chart",
                         "--java",
                         "--directory",
@@ -185,23 +203,56 @@ record BenchmarkOptions(
         }
         List<ServerCommand> servers =
                 mode == Mode.LOAD ? List.of() : servers(mode, values, further, distributions, java);
+        for (String setting : settings) {
+            servers = withSetting(servers, setting);
+        }
+        int rounds = number(values, "--rounds", mode == Mode.ALL ? 5 : 3);
+        String shape = values.getOrDefault("--shape", "flat");
+        // Rejects an unknown shape before any server starts.
+        TreeShape.named(shape);
         String only = values.get("--only");
         boolean hasRows = mode == Mode.ALL || mode == Mode.LOAD || mode.isProfile();
         return new BenchmarkOptions(
                 mode,
                 servers,
-                only == null || hasRows ? standard(mode) : Scenario.parseAll(only),
+                only == null || hasRows || mode == Mode.LARGE ? standard(mode) : Scenario.parseAll(only),
                 hasRows ? rows(mode, only) : List.of(),
-                number(values, "--rounds", mode == Mode.ALL ? 5 : 3),
-                Duration.ofSeconds(number(values, "--seconds", mode.defaultSeconds())),
+                rounds,
+                seconds(values.getOrDefault("--seconds", Integer.toString(mode.defaultSeconds()))),
                 values.containsKey("--warm-up") ? Duration.ofSeconds(number(values, "--warm-up", 1)) : null,
                 mode == Mode.LOAD
                         ? RunningServers.parse(values.getOrDefault("--ports", ""), values.getOrDefault("--pids", ""))
                         : null,
                 number(values, "--znodes", 1_000_000),
+                shape,
+                mode == Mode.LARGE
+                        ? LargeTreeMeasure.parseAll(only == null ? LargeTreeMeasure.STANDARD : only, rounds)
+                        : Map.of(),
                 Path.of(values.getOrDefault("--directory", "target/servers")),
                 values.containsKey("--chart") ? Path.of(values.get("--chart")) : null,
                 mode == Mode.ISOLATION ? Path.of(needed(values, "--slow-disk-source")) : null);
+    }
+
+    private static List<ServerCommand> withSetting(List<ServerCommand> servers, String text) {
+        Matcher setting = SETTING.matcher(text);
+        if (!setting.matches()) {
+            throw new IllegalArgumentException("'%s' is not of the form [name:]key=value".formatted(text));
+        }
+        Predicate<ServerCommand> applies =
+                server -> setting.group(1) == null || server.name().equals(setting.group(1));
+        if (servers.stream().noneMatch(applies)) {
+            throw new IllegalArgumentException("--set %s applies to none of --servers".formatted(text));
+        }
+        return servers.stream()
+                .map(server -> applies.test(server) ? server.withSetting(setting.group(2), setting.group(3)) : server)
+                .toList();
+    }
+
+    private static Duration seconds(String value) {
+        if (!value.matches("\\d{1,9}(\\.\\d{1,3})?") || Double.parseDouble(value) == 0) {
+            throw new IllegalArgumentException("--seconds takes a number above 0, not '%s'".formatted(value));
+        }
+        return Duration.parse("PT" + value + "S");
     }
 
     private static List<SummaryRow> rows(Mode mode, @Nullable String only) {
@@ -239,7 +290,7 @@ record BenchmarkOptions(
             JavaProgram java) {
         List<String> javaOptions = new ArrayList<>(
                 List.of(values.getOrDefault("--java", JAVA_OPTIONS).trim().split(" +", -1)));
-        String standard = mode.isProfile() || mode == Mode.GROWTH || mode == Mode.LARGE || mode == Mode.LARGE_FOLLOWER
+        String standard = mode.isProfile() || mode == Mode.GROWTH || mode == Mode.LARGE
                 ? ServerCommand.ZOOKIT
                 : ServerCommand.ZOOKIT + "," + ServerCommand.APACHE
                         + (mode == Mode.ALL ? "," + ServerCommand.NULL : "");

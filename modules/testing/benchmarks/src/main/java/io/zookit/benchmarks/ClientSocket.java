@@ -56,10 +56,15 @@ final class ClientSocket implements AutoCloseable {
      * @throws IOException if the server is unreachable or does not respond within a minute
      */
     static ClientSocket resume(InetSocketAddress address, SessionKey before) throws IOException {
+        return connect(address, before, LONGEST_WAIT_MILLIS);
+    }
+
+    /** Like {@link #resume}, with the given timeout for each response. */
+    static ClientSocket connect(InetSocketAddress address, SessionKey before, int timeoutMillis) throws IOException {
         SocketChannel channel = SocketChannel.open(address);
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            channel.socket().setSoTimeout(LONGEST_WAIT_MILLIS);
+            channel.socket().setSoTimeout(timeoutMillis);
             send(channel, RequestFrames.connect(SESSION_TIMEOUT_MILLIS, before));
             ByteBuffer answer = receive(channel, CONNECT_RESPONSE_BYTES);
             if (answer.getInt(TIMEOUT_OFFSET) <= 0 || answer.getLong(SESSION_OFFSET) == 0) {

@@ -14,6 +14,11 @@ final class LiveHeap {
     static long bytes(ServerProcess server, JavaProgram java) throws IOException, InterruptedException {
         // The first collection may leave objects that become unreachable only as a result of it.
         java.jcmd(server.id(), "GC.run");
+        return afterGc(server, java);
+    }
+
+    /** Returns the bytes in use after one full collection, which is precise enough for a heap of gigabytes. */
+    static long afterGc(ServerProcess server, JavaProgram java) throws IOException, InterruptedException {
         java.jcmd(server.id(), "GC.run");
         String answer = java.jcmd(server.id(), "GC.heap_info");
         Matcher matcher = USED.matcher(answer);

@@ -48,8 +48,7 @@ final class Main {
                     case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
                     case START -> new StartTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();
-                    case LARGE -> new LargeTreeTrial(options, System.err).run();
-                    case LARGE_FOLLOWER -> new LargeTreeTrial(options, System.err).runFollower();
+                    case LARGE -> new LargeTreeTrial(options, java, System.err).run();
                     case GROWTH -> new GrowthTrial(options, System.err).run();
                     case PROFILE ->
                         new ProfileTrial(options, java, row -> servers(options, row.members()), System.err).run();

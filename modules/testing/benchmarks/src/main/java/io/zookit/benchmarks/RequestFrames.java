@@ -2,6 +2,7 @@ package io.zookit.benchmarks;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -13,6 +14,9 @@ final class RequestFrames {
     /** The offset of the xid in a frame. */
     static final int XID_OFFSET = 4;
 
+    private static final int OPERATION_OFFSET = 8;
+    private static final int BODY_OFFSET = 12;
+    private static final byte[] LETTERS = "abcdefghijklmnopqrstuvwxyz".repeat(4).getBytes(StandardCharsets.US_ASCII);
     private static final int ALL_PERMISSIONS = 31;
     private static final int ANY_VERSION = -1;
     private static final int PERSISTENT = 0;
@@ -52,12 +56,12 @@ final class RequestFrames {
      * @param path the znode's path, the prefix for a sequential create, or the path of each operation in a multi
      */
     static ByteBuffer of(Workload workload, int xid, String path, int valueBytes) {
-        ByteBuffer frame = ByteBuffer.allocate(workload.znodes() * (valueBytes + ROOM_BESIDE_VALUE))
-                .position(4);
-        frame.putInt(xid).putInt(workload.operation());
         if (workload == Workload.MULTI) {
-            return seal(putMulti(frame, path, valueBytes));
+            return multi(Collections.nCopies(workload.znodes(), of(Workload.SET, 0, path, valueBytes)))
+                    .putInt(XID_OFFSET, xid);
         }
+        ByteBuffer frame = ByteBuffer.allocate(valueBytes + ROOM_BESIDE_VALUE).position(4);
+        frame.putInt(xid).putInt(workload.operation());
         putText(frame, path);
         switch (workload) {
             case GET, EXISTS -> {
@@ -77,14 +81,18 @@ final class RequestFrames {
         return seal(frame);
     }
 
-    private static ByteBuffer putMulti(ByteBuffer frame, String path, int valueBytes) {
+    /** Combines encoded requests into a multi with xid 0. */
+    static ByteBuffer multi(List<ByteBuffer> requests) {
         byte more = 0;
         byte last = 1;
-        for (int znode = 0; znode < Workload.MULTI.znodes(); znode++) {
-            frame.putInt(Workload.SET.operation()).put(more).putInt(NO_ERROR_YET);
-            putValue(putText(frame, path), valueBytes).putInt(ANY_VERSION);
+        int bytes = requests.stream().mapToInt(ByteBuffer::limit).sum();
+        ByteBuffer frame = ByteBuffer.allocate(bytes + ROOM_BESIDE_VALUE).position(OPERATION_OFFSET);
+        frame.putInt(Workload.MULTI.operation());
+        for (ByteBuffer request : requests) {
+            frame.putInt(request.getInt(OPERATION_OFFSET)).put(more).putInt(NO_ERROR_YET);
+            frame.put(request.slice(BODY_OFFSET, request.limit() - BODY_OFFSET));
         }
-        return frame.putInt(NO_OPERATION).put(last).putInt(NO_ERROR_YET);
+        return seal(frame.putInt(NO_OPERATION).put(last).putInt(NO_ERROR_YET));
     }
 
     /** Returns the offsets of a path in a frame. Data contains no slash, so it cannot match. */
@@ -138,8 +146,8 @@ final class RequestFrames {
 
     private static ByteBuffer putValue(ByteBuffer frame, int valueBytes) {
         frame.putInt(valueBytes);
-        for (int index = 0; index < valueBytes; index++) {
-            frame.put((byte) ('a' + index % 26));
+        for (int left = valueBytes; left > 0; left -= LETTERS.length) {
+            frame.put(LETTERS, 0, Math.min(left, LETTERS.length));
         }
         return frame;
     }

@@ -16,8 +16,9 @@ import java.util.Map;
  * @param name the name used in tables
  * @param words the command and its arguments
  * @param environment variables added to the caller's environment
+ * @param settings configuration keys that take precedence over those of the trial
  */
-record ServerCommand(String name, List<String> words, Map<String, String> environment) {
+record ServerCommand(String name, List<String> words, Map<String, String> environment, Map<String, String> settings) {
     static final String APACHE = "apache";
     static final String NULL = "null";
     static final String ZOOKIT = "zookit";
@@ -26,6 +27,11 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
     ServerCommand {
         words = List.copyOf(words);
         environment = Map.copyOf(environment);
+        settings = Map.copyOf(settings);
+    }
+
+    private ServerCommand(String name, List<String> words, Map<String, String> environment) {
+        this(name, words, environment, Map.of());
     }
 
     /** Parses {@code name=command line}, with arguments separated by spaces. */
@@ -60,7 +66,7 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
 
     /** Returns a copy with another name. */
     ServerCommand named(String otherName) {
-        return new ServerCommand(otherName, words, environment);
+        return new ServerCommand(otherName, words, environment, settings);
     }
 
     /** Zookit from its distribution, started by its own script. */
@@ -80,7 +86,14 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
     ServerCommand with(String otherName, String variable, String value) {
         Map<String, String> more = new LinkedHashMap<>(environment);
         more.put(variable, value);
-        return new ServerCommand(otherName, words, more);
+        return new ServerCommand(otherName, words, more, settings);
+    }
+
+    /** Returns a copy with an additional configuration key. */
+    ServerCommand withSetting(String key, String value) {
+        Map<String, String> more = new LinkedHashMap<>(settings);
+        more.put(key, value);
+        return new ServerCommand(name, words, environment, more);
     }
 
     /** Returns the process builder for a site. */

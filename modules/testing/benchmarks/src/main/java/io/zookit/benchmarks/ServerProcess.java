@@ -6,13 +6,21 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A server running in a separate process. */
 final class ServerProcess implements LoadTarget {
     private static final Duration LONGEST_START = Duration.ofMinutes(10);
+    private static final long FIRST_TIMEOUT_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 5;
     private static final long LONGEST_END_SECONDS = 20;
     private static final int OUTPUT_LINES = 60;
+    private static final Duration IDLE_WINDOW = Duration.ofMillis(500);
+    private static final int IDLE_WINDOWS_MAX = 600;
+
+    /** A server is idle when it uses less than this fraction of a core. */
+    private static final double IDLE_SHARE = 0.1;
 
     private final String name;
     private final Process process;
@@ -42,6 +50,7 @@ final class ServerProcess implements LoadTarget {
 
     /** Starts a server and does not wait for it. */
     static ServerProcess launch(ServerCommand command, ServerSite site) throws IOException {
+        site.set(command.settings());
         return new ServerProcess(command.name(), command.at(site).start(), site);
     }
 
@@ -77,6 +86,29 @@ final class ServerProcess implements LoadTarget {
         } catch (IOException failure) {
             throw new IOException("%s failed: %s. %s".formatted(name, failure.getMessage(), state()), failure);
         }
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Returns the {@code -X} options of the process, including those that its start script added. */
+    String jvmOptions() {
+        return Stream.of(process.info().commandLine().orElse("").split(" (?=-\\D)", -1))
+                .filter(word -> word.startsWith("-X"))
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Waits until background work, such as a snapshot, has ended and cannot affect the next measurement. */
+    void awaitIdle() throws IOException, InterruptedException {
+        for (int window = 0; window < IDLE_WINDOWS_MAX; window++) {
+            long before = ProcessCpu.nanos(id());
+            Thread.sleep(IDLE_WINDOW.toMillis());
+            if (ProcessCpu.nanos(id()) - before < IDLE_SHARE * IDLE_WINDOW.toNanos()) {
+                return;
+            }
+        }
+        throw new IOException(name + " does not become idle");
     }
 
     /** Describes whether the process is running, and its latest output. */
@@ -115,15 +147,20 @@ final class ServerProcess implements LoadTarget {
 
     /** Waits until the server accepts a session. */
     void awaitSession() throws IOException, InterruptedException {
-        long end = System.nanoTime() + LONGEST_START.toNanos();
+        long began = System.nanoTime();
+        long millis = 0;
         while (true) {
-            try (ClientSocket socket = ClientSocket.open(site.address())) {
+            // Apache ZooKeeper may neither serve nor close a connection that arrives early in its startup.
+            int timeoutMillis = (int) Math.max(FIRST_TIMEOUT_MILLIS, millis);
+            try (ClientSocket socket = ClientSocket.connect(site.address(), SessionKey.none(), timeoutMillis)) {
                 socket.exists("/");
                 socket.endSession(socket.lastXid());
                 return;
             } catch (IOException notYet) {
-                boolean ended = process.waitFor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-                if (ended || System.nanoTime() - end > 0) {
+                // A refused session costs the server CPU time, so a long startup is polled less often.
+                millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+                boolean ended = process.waitFor(Math.max(PAUSE_MILLIS, millis / 200), TimeUnit.MILLISECONDS);
+                if (ended || millis > LONGEST_START.toMillis()) {
                     throw new IOException("%s did not start; it wrote:%n%s".formatted(name, lastOutput()), notYet);
                 }
             }

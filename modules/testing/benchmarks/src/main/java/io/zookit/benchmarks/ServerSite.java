@@ -39,6 +39,10 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         return directory.resolve("zoo.cfg");
     }
 
+    Path data() {
+        return directory.resolve("data");
+    }
+
     Path output() {
         return directory.resolve("output.txt");
     }
@@ -49,7 +53,7 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
     void configure(Map<String, String> more) throws IOException {
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=2000",
-                "dataDir=" + directory.resolve("data"),
+                "dataDir=" + data(),
                 "clientPort=" + address.getPort(),
                 "clientPortAddress=127.0.0.1",
                 "maxClientCnxns=0",
@@ -57,6 +61,16 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
                 "admin.enableServer=false"));
         more.forEach((key, value) -> lines.add(key + "=" + value));
         Files.write(config(), lines);
+    }
+
+    /** Adds keys to the configuration, or replaces their values. */
+    void set(Map<String, String> settings) throws IOException {
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            List<String> lines = new ArrayList<>(Files.readAllLines(config()));
+            lines.removeIf(line -> line.startsWith(setting.getKey() + "="));
+            lines.add(setting.getKey() + "=" + setting.getValue());
+            Files.write(config(), lines);
+        }
     }
 
     /** Configures the servers of these sites as one ensemble, with ids starting at 1. */
@@ -70,14 +84,14 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         for (int place = 0; place < sites.size(); place++) {
             ServerSite site = sites.get(place);
             site.configure(members);
-            Path data = Files.createDirectories(site.directory().resolve("data"));
+            Path data = Files.createDirectories(site.data());
             Files.writeString(data.resolve("myid"), Integer.toString(place + 1));
         }
     }
 
     /** Returns the zxids of the completed snapshots. */
     NavigableSet<Long> snapshots() throws IOException {
-        return SnapshotFiles.completed(directory.resolve("data"));
+        return SnapshotFiles.completed(data());
     }
 
     @Override

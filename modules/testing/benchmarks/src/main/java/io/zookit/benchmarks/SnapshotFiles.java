@@ -8,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the completed snapshots in the data directory of Zookit or Apache ZooKeeper, while the server is running. */
+/** Finds the snapshots in the data directory of Zookit or Apache ZooKeeper, while the server is running. */
 final class SnapshotFiles {
     private static final Pattern NAME = Pattern.compile("snapshot\\.([0-9a-f]{1,16})");
     private static final String APACHE_MAGIC = "ZKSN";
@@ -25,15 +28,33 @@ final class SnapshotFiles {
     /** Returns the zxids of the completed snapshots in the subdirectories of {@code dataDir}. */
     static NavigableSet<Long> completed(Path dataDir) throws IOException {
         NavigableSet<Long> zxids = new TreeSet<>();
-        for (Path directory : list(dataDir)) {
-            for (Path file : Files.isDirectory(directory) ? list(directory) : List.<Path>of()) {
-                Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
-                if (name.matches() && isComplete(file)) {
-                    zxids.add(Long.parseUnsignedLong(name.group(1), 16));
-                }
+        for (Map.Entry<Long, Path> snapshot : all(dataDir).entrySet()) {
+            if (isComplete(snapshot.getValue())) {
+                zxids.add(snapshot.getKey());
             }
         }
         return zxids;
+    }
+
+    /** Deletes the snapshots that are older than a zxid. */
+    static void deleteBefore(Path dataDir, long zxid) throws IOException {
+        for (Path file : all(dataDir).headMap(zxid).values()) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Returns the snapshots by zxid, including one that Apache ZooKeeper is still writing. */
+    static NavigableMap<Long, Path> all(Path dataDir) throws IOException {
+        NavigableMap<Long, Path> files = new TreeMap<>();
+        for (Path directory : list(dataDir)) {
+            for (Path file : Files.isDirectory(directory) ? list(directory) : List.<Path>of()) {
+                Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+                if (name.matches()) {
+                    files.put(Long.parseUnsignedLong(name.group(1), 16), file);
+                }
+            }
+        }
+        return files;
     }
 
     /**

@@ -22,10 +22,6 @@ final class SnapshotTrial {
     private static final Map<String, String> ALWAYS = Map.of("snapCount", SNAP_COUNT);
     private static final Map<String, String> NEVER = Map.of("snapCount", "2000000000");
     private static final Pattern ZXID = Pattern.compile("Zxid: 0x([0-9a-f]+)");
-    private static final Duration LOOK = Duration.ofMillis(500);
-    private static final int LOOKS_MAX = 240;
-    /** A server is idle when it uses less than this fraction of a core. */
-    private static final double RESTING_SHARE = 0.1;
 
     private static final String HEADER = """
             | server | snapCount | set/s | p99.9 ms | worst set ms | snapshots completed | transactions to replay | most | restart ms |
@@ -71,7 +67,7 @@ final class SnapshotTrial {
             for (ServerProcess server : List.of(plain, taking)) {
                 server.under(() -> LoadDriver.load(plan(server, LOADED)));
                 measure(server);
-                awaitRest(server);
+                server.awaitIdle();
             }
             List<Round> ofPlain = new ArrayList<>();
             List<Round> ofTaking = new ArrayList<>();
@@ -96,7 +92,7 @@ final class SnapshotTrial {
         snapshots.removeAll(before);
         Round round = new Round(load, snapshots.size(), toReplay);
         progress.printf("%s: %s%n", server.name(), round);
-        awaitRest(server);
+        server.awaitIdle();
         return round;
     }
 
@@ -118,18 +114,6 @@ final class SnapshotTrial {
         double millis = (System.nanoTime() - launched) / 1e6;
         restarted.kill();
         return millis;
-    }
-
-    /** Waits until the server is idle, so that its last snapshot does not overlap the other server's window. */
-    private static void awaitRest(ServerProcess server) throws IOException, InterruptedException {
-        for (int look = 0; look < LOOKS_MAX; look++) {
-            long before = ProcessCpu.nanos(server.id());
-            Thread.sleep(LOOK.toMillis());
-            if (ProcessCpu.nanos(server.id()) - before < RESTING_SHARE * LOOK.toNanos()) {
-                return;
-            }
-        }
-        throw new IOException(server.name() + " does not come to rest");
     }
 
     private LoadPlan plan(ServerProcess server, Scenario scenario) {

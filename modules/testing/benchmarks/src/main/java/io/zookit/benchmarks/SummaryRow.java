@@ -30,9 +30,14 @@ record SummaryRow(
     static final String BASICS =
             "get-100,set-100,set-1k,sequential-100,mixed-100,multi-100,set-100-1x1,get-100@3,failover@3";
 
+    /** The basic operations in small and in large directories. */
+    static final String DIRECTORIES = "get-in-10,set-in-10,create-in-10,delete-in-10,list-in-10,"
+            + "get-in-40000,set-in-40000,create-in-40000,delete-in-40000,list-in-40000";
+
     private static final String ENSEMBLE_SUFFIX = "@3";
     private static final String COLD_PREFIX = "cold-";
     private static final Pattern CHILDREN = Pattern.compile("children-(\\d{1,6})");
+    private static final Pattern IN_DIRECTORIES = Pattern.compile("(get|set|create|delete|list)-in-(\\d{1,6})");
     private static final int ENSEMBLE_SIZE = 3;
     private static final int WATCHERS = 1_000;
     private static final int DISCOVERY_CLIENTS = 500;
@@ -55,12 +60,14 @@ record SummaryRow(
     }
 
     /**
-     * Parses a comma-separated list of rows, which may include the groups {@code targets} and {@code basics}.
+     * Parses a comma-separated list of rows, which may include the groups {@code targets}, {@code basics} and
+     * {@code directories}.
      *
      * @throws IllegalArgumentException if a name is unknown
      */
     static List<SummaryRow> parseAll(String names) {
-        String expanded = names.replace("targets", TARGETS).replace("basics", BASICS);
+        String expanded =
+                names.replace("targets", TARGETS).replace("basics", BASICS).replace("directories", DIRECTORIES);
         return Stream.of(expanded.split(",", -1))
                 .distinct()
                 .map(SummaryRow::parse)
@@ -98,6 +105,14 @@ record SummaryRow(
                     String.format(Locale.ROOT, "getChildren of %,d", directory.children()),
                     (target, measured) ->
                             ListingLoad.list(target, directory, isLarge ? 8 : 32, isLarge ? 2 : 16, leadIn, measured),
+                    RATE);
+        }
+        Matcher inDirectories = IN_DIRECTORIES.matcher(name);
+        if (inDirectories.matches()) {
+            DirectoryLoad load = new DirectoryLoad(inDirectories.group(1), Integer.parseInt(inDirectories.group(2)));
+            return warm(
+                    String.format(Locale.ROOT, "%s, directories of %,d", load.operation(), load.children()),
+                    load,
                     RATE);
         }
         return switch (name) {

@@ -2,9 +2,11 @@ package io.zookit.benchmarks;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -13,20 +15,20 @@ import java.util.stream.Collectors;
  */
 final class SummaryTable {
 
-    private record Line(String row, Figure figure) {}
+    private record Line(String title, String unit) {}
 
     private record Cell(Line line, String server) {}
 
     private record Sample(double value, double driverShare) {}
 
     private final List<String> servers;
-    private final List<SummaryRow> rows;
+    private final Set<Line> lines = new LinkedHashSet<>();
     private final Map<Cell, List<Sample>> samples = new HashMap<>();
 
     /** @param servers the names of the servers, starting with the one under test */
     SummaryTable(List<String> servers, List<SummaryRow> rows) {
         this.servers = List.copyOf(servers);
-        this.rows = List.copyOf(rows);
+        rows.forEach(row -> row.figures().forEach(figure -> lines.add(new Line(row.title(), figure.label()))));
     }
 
     /** Formats the figures of one round for a progress message. */
@@ -40,13 +42,20 @@ final class SummaryTable {
 
     void add(SummaryRow row, String server, LoadResult result) {
         for (Figure figure : row.figures()) {
-            samples(new Line(row.name(), figure), server)
+            samples(new Line(row.title(), figure.label()), server)
                     .add(new Sample(figure.of(result), figure.includesDriver() ? result.driverCoreShare() : 0));
         }
     }
 
     void addMillis(SummaryRow row, String server, double millis) {
-        samples(new Line(row.name(), Figure.MILLIS), server).add(new Sample(millis, 0));
+        add(row.title(), Figure.MILLIS.label(), server, millis);
+    }
+
+    /** Adds the value of one round, and appends its line to the table if it is new. */
+    void add(String title, String unit, String server, double value) {
+        Line line = new Line(title, unit);
+        lines.add(line);
+        samples(line, server).add(new Sample(value, 0));
     }
 
     /** Formats the table as Markdown. */
@@ -56,18 +65,16 @@ final class SummaryTable {
         servers.stream().skip(1).forEach(other -> header.add("ratio to " + other));
         String alignment = "|---|---|" + "---:|".repeat(header.size() - 2);
         StringBuilder text = new StringBuilder(join(header)).append(alignment).append('\n');
-        for (SummaryRow row : rows) {
-            String title = row.title();
-            for (Figure figure : row.figures()) {
-                text.append(join(cells(title, new Line(row.name(), figure))));
-                title = "";
-            }
+        String previous = "";
+        for (Line line : lines) {
+            text.append(join(cells(line.title.equals(previous) ? "" : line.title, line)));
+            previous = line.title;
         }
         return text.toString();
     }
 
     private List<String> cells(String title, Line line) {
-        List<String> cells = new ArrayList<>(List.of(title, line.figure.label()));
+        List<String> cells = new ArrayList<>(List.of(title, line.unit));
         for (String server : servers) {
             boolean isDriverBound =
                     Median.of(samples(line, server), Sample::driverShare) > LoadResult.LARGEST_DRIVER_SHARE;
@@ -94,7 +101,7 @@ final class SummaryTable {
     }
 
     /** Formats a value with at least three significant digits. */
-    private static String number(double value) {
+    static String number(double value) {
         if (!Double.isFinite(value)) {
             return "-";
         }

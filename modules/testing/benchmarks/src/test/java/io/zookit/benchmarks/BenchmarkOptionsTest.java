@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,23 @@ class BenchmarkOptionsTest {
         assertEquals(5, options.rounds());
     }
 
+    @Test
+    void aSettingAppliesToAllServersOrToTheNamedOne() {
+        List<ServerCommand> servers =
+                parse("--set", "a=1:2", "--set", "zookit:b=c=d").servers();
+        assertEquals(Map.of("a", "1:2", "b", "c=d"), servers.get(0).settings());
+        assertEquals(Map.of("a", "1:2"), servers.get(1).settings());
+    }
+
+    @Test
+    void eachMeasureOfALargeTreeMayHaveItsOwnRounds() {
+        BenchmarkOptions options = parse("--large", "--only", "restart,crash:1", "--rounds", "5", "--seconds", "0.5");
+        assertEquals(Map.of(LargeTreeMeasure.RESTART, 5, LargeTreeMeasure.CRASH, 1), options.measures());
+        assertEquals(Duration.ofMillis(500), options.measured());
+        assertEquals(
+                Map.of(LargeTreeMeasure.FOLLOWER, 3), parse("--large-follower").measures());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -88,6 +106,12 @@ class BenchmarkOptionsTest {
                 "--profile --only restart@3",
                 "--load --only get-100",
                 "--distribution nameless",
+                "--seconds 0.0",
+                "--set nobody:a=1",
+                "--set a",
+                "--large --shape round",
+                "--large --only heap:0",
+                "--all --only get-in-0",
                 "--unheard-of"
             })
     void unknownArgumentsAreRejected(String words) {

@@ -1,0 +1,95 @@
+package io.zookit.benchmarks;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Makes the server of a site write snapshots. Zookit gets the request file of {@code zkTool.sh purge --reclaim}. Builds that
+ * ignore this file get the admin command, after which they stay busy reading the snapshot to compute its exported size.
+ */
+record SnapshotTrigger(ServerSite site, int adminPort) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final long POLL_MILLIS = 10;
+    private static final long ACCEPT_MILLIS = 1_500;
+
+    /** The elapsed time of a snapshot, and the CPU time that the server used in it. */
+    record Cost(double seconds, double cpuSeconds) {}
+
+    /** Configures a site whose server has not started yet. */
+    static SnapshotTrigger prepare(ServerCommand command, ServerSite site) throws IOException {
+        int port = ServerSite.freePort();
+        site.set(Map.of(
+                "admin.enableServer",
+                Boolean.toString(!command.name().equals(ServerCommand.APACHE)),
+                "admin.serverAddress",
+                "127.0.0.1",
+                "admin.serverPort",
+                Integer.toString(port),
+                "admin.rateLimiterIntervalInMS",
+                "1"));
+        return new SnapshotTrigger(site, port);
+    }
+
+    /** Starts a snapshot and waits until its file is complete. */
+    Cost take(ServerProcess server) throws IOException, InterruptedException {
+        Set<Long> before = site.snapshots();
+        Background<byte[]> command = null;
+        if (server.name().equals(ServerCommand.APACHE)) {
+            exceedSnapCount(before);
+        } else if (!requestByFile()) {
+            command = Background.start(this::requestByCommand);
+        }
+        long began = System.nanoTime();
+        long cpuBefore = ProcessCpu.nanos(server.id());
+        while (before.containsAll(site.snapshots())) {
+            if (command != null && command.isDone()) {
+                command.result();
+            }
+            if (!server.isAlive()
+                    || Files.exists(site.data().resolve("snapshot-request.failed"))
+                    || System.nanoTime() - began > TIMEOUT.toNanos()) {
+                throw new IOException(server.name() + " did not complete the snapshot. " + server.state());
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+        return new Cost((System.nanoTime() - began) / 1e9, (ProcessCpu.nanos(server.id()) - cpuBefore) / 1e9);
+    }
+
+    /** Returns whether the server accepted the request, which it does by renaming the file. */
+    private boolean requestByFile() throws IOException, InterruptedException {
+        Path request = Files.createFile(site.data().resolve("snapshot-request"));
+        for (long waited = 0; waited < ACCEPT_MILLIS && Files.exists(request); waited += POLL_MILLIS) {
+            Thread.sleep(POLL_MILLIS);
+        }
+        return !Files.deleteIfExists(request);
+    }
+
+    private byte[] requestByCommand() throws IOException {
+        URLConnection request = URI.create("http://127.0.0.1:" + adminPort + "/commands/snapshot?streaming=false")
+                .toURL()
+                .openConnection(Proxy.NO_PROXY);
+        request.setRequestProperty("Authorization", "ip");
+        try (InputStream response = request.getInputStream()) {
+            return response.readAllBytes();
+        }
+    }
+
+    /** Sends creates that fail, which are logged but do not change the tree, until a snapshot starts. */
+    private void exceedSnapCount(Set<Long> before) throws IOException {
+        try (ClientSocket socket = ClientSocket.open(site.address())) {
+            while (before.containsAll(SnapshotFiles.all(site.data()).keySet())) {
+                socket.createAll(Collections.nCopies(500, "/zookeeper"));
+            }
+            socket.endSession(socket.lastXid());
+        }
+    }
+}
