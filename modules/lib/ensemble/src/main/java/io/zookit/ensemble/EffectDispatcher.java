@@ -124,9 +124,9 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
-    public void sendSnapshot(long link, long atLeastZxid) {
+    public void sendSnapshot(long link, long atLeastZxid, boolean blocks) {
         replica.measured("snap_count", "", 1);
-        transfer.sendSnapshot(link, atLeastZxid);
+        transfer.sendSnapshot(link, atLeastZxid, blocks);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.WireFormatException;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.membership.Membership;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class SnapshotReceiver implements Incoming {
     private final SnapshotDecoder decoder = new SnapshotDecoder(Long.MAX_VALUE, this::missingAcl);
     private final Set<Long> missingAcls = new HashSet<>();
     private @Nullable SnapshotWriter writer;
-    private @Nullable WrittenZnodes znodes;
+    private @Nullable SnapshotInspector znodes;
     private String reason = "the connection was closed";
     private boolean storageFailed;
 
@@ -54,23 +55,27 @@ final class SnapshotReceiver implements Incoming {
     @Override
     public boolean take(ByteBuffer arrived) throws IOException {
         try {
-            WrittenZnodes sink = sink();
+            SnapshotInspector sink = sink();
             if (!decoder.readTransfer(arrived, sink)) {
                 return false;
             }
             requireData(sink);
-            settleMembers();
+            LOG.info("Received snapshot at zxid {} as {}", Zxid.text(zxid), sink.hasBlocks() ? "blocks" : "records");
+            settleMembers(membersIn(sink.config()));
             return true;
         } catch (IOException e) {
             reason = String.valueOf(e.getMessage());
             throw e;
+        } catch (WireFormatException e) {
+            reason = "a block is malformed: " + e.getMessage();
+            throw new IOException(reason, e);
         } catch (RuntimeException e) {
             throw failure(e);
         }
     }
 
-    private WrittenZnodes sink() {
-        WrittenZnodes sink = znodes;
+    private SnapshotInspector sink() {
+        SnapshotInspector sink = znodes;
         if (sink == null) {
             if (history.newestSnapshot() > zxid) {
                 throw new StorageException(
@@ -81,14 +86,14 @@ final class SnapshotReceiver implements Incoming {
             }
             SnapshotWriter begun = storage.snapshots().write(zxid);
             writer = begun;
-            sink = new WrittenZnodes(begun);
+            sink = new SnapshotInspector(begun, () -> {});
             znodes = sink;
         }
         return sink;
     }
 
-    private void requireData(WrittenZnodes written) throws IOException {
-        if (!written.found() && history.hasWrittenZnodes()) {
+    private void requireData(SnapshotInspector written) throws IOException {
+        if (!written.hasWrites() && history.hasWrittenZnodes()) {
             // The leader has lost its data. It does not implement the commit floor, so this server must reject the
             // snapshot itself.
             bridge.report(ZabNode::snapshotWithoutData);
@@ -97,8 +102,7 @@ final class SnapshotReceiver implements Incoming {
     }
 
     /** Stores the snapshot's membership before the snapshot becomes durable, because a crash may occur in between. */
-    private void settleMembers() {
-        Membership members = membersIn(decoder.config());
+    private void settleMembers(@Nullable Membership members) {
         if (members == null) {
             link.proceed();
         } else {
@@ -135,14 +139,14 @@ final class SnapshotReceiver implements Incoming {
         try {
             SnapshotWriter whole = writer;
             if (whole != null) {
-                whole.end(null);
+                whole.end(decoder.digest());
                 whole.close();
                 writer = null;
             }
         } catch (RuntimeException e) {
             throw failure(e);
         }
-        bridge.install(zxid, znodes == null || znodes.found());
+        bridge.install(zxid, znodes == null || znodes.hasWrites());
     }
 
     private IOException failure(RuntimeException e) {

@@ -22,6 +22,7 @@ final class SnapshotSender implements Outgoing {
     private final StorageBridge bridge;
     private final long link;
     private final long zxid;
+    private final boolean blocks;
     private final LongConsumer damaged;
     private boolean written;
 
@@ -30,13 +31,16 @@ final class SnapshotSender implements Outgoing {
      *
      * @param link the learner's link id
      * @param zxid the zxid of a stored snapshot, or 0 for the initial state
+     * @param blocks whether the learner accepts a block transfer
      * @param damaged is called on the event loop if the snapshot cannot be read
      */
-    SnapshotSender(SnapshotStore snapshots, StorageBridge bridge, long link, long zxid, LongConsumer damaged) {
+    SnapshotSender(
+            SnapshotStore snapshots, StorageBridge bridge, long link, long zxid, boolean blocks, LongConsumer damaged) {
         this.snapshots = snapshots;
         this.bridge = bridge;
         this.link = link;
         this.zxid = zxid;
+        this.blocks = blocks;
         this.damaged = damaged;
     }
 
@@ -50,7 +54,7 @@ final class SnapshotSender implements Outgoing {
         out.write(new QuorumMessage.Snap(zxid));
         try {
             SnapshotStream.writeTransfer(
-                    zxid == 0 ? SnapshotSender::initialState : sink -> snapshots.read(zxid, sink), out.raw());
+                    zxid == 0 ? SnapshotSender::initialState : sink -> snapshots.read(zxid, sink), blocks, out.raw());
         } catch (StorageException e) {
             // The snapshot is corrupt or on an unreadable part of the disk, so a retry would fail too.
             LOG.error(

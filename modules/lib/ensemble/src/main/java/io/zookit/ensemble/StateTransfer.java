@@ -6,6 +6,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
 import io.zookit.zab.ZabNode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,8 +24,8 @@ final class StateTransfer {
     private final StorageBridge bridge;
     private final MemberLinks links;
 
-    /** The lowest acceptable snapshot zxid of each learner that is waiting for a new snapshot, by link id. */
-    private final Map<Long, Long> waiting = new LinkedHashMap<>();
+    /** The transfers that are waiting for a new snapshot, by link id. */
+    private final Map<Long, Runnable> waiting = new LinkedHashMap<>();
 
     /** The zxid of the newest snapshot if it could not be read for sending, otherwise 0. */
     private long damagedZxid;
@@ -46,36 +47,37 @@ final class StateTransfer {
         }
     }
 
-    void sendSnapshot(long name, long atLeastZxid) {
+    void sendSnapshot(long name, long atLeastZxid, boolean blocks) {
         TransferLink link = links.transfer(name);
         if (link == null) {
             return;
         }
         long newest = history.newestSnapshot();
         if (newest != 0 && newest == damagedZxid) {
-            takeSnapshot(name, Math.max(newest, atLeastZxid));
+            takeSnapshot(name, Math.max(newest, atLeastZxid), blocks);
         } else if (newest >= atLeastZxid && newest != 0) {
             LOG.info("Sending snapshot at zxid {} to {}", Zxid.text(newest), link.peer());
-            link.send(new SnapshotSender(storage.snapshots(), bridge, name, newest, zxid -> damagedZxid = zxid));
+            link.send(
+                    new SnapshotSender(storage.snapshots(), bridge, name, newest, blocks, zxid -> damagedZxid = zxid));
         } else if (atLeastZxid == 0) {
             // There is no snapshot, so the log is complete. Send the initial state; the log follows.
-            link.send(new SnapshotSender(storage.snapshots(), bridge, name, 0, zxid -> {}));
+            link.send(new SnapshotSender(storage.snapshots(), bridge, name, 0, false, zxid -> {}));
         } else {
-            takeSnapshot(name, atLeastZxid);
+            takeSnapshot(name, atLeastZxid, blocks);
         }
     }
 
-    private void takeSnapshot(long name, long atLeastZxid) {
-        waiting.put(name, atLeastZxid);
+    private void takeSnapshot(long name, long atLeastZxid, boolean blocks) {
+        waiting.put(name, () -> sendSnapshot(name, atLeastZxid, blocks));
         replica.takeSnapshot(atLeastZxid);
     }
 
     /** Resumes the waiting transfers after the replica has taken a snapshot. */
     void snapshotTaken() {
         damagedZxid = 0;
-        Map<Long, Long> learners = new LinkedHashMap<>(waiting);
+        List<Runnable> transfers = List.copyOf(waiting.values());
         waiting.clear();
-        learners.forEach(this::sendSnapshot);
+        transfers.forEach(Runnable::run);
     }
 
     /**

@@ -1,12 +1,9 @@
 package io.zookit.ensemble;
 
-import io.zookit.model.Acl;
 import io.zookit.model.Check;
-import io.zookit.model.PersistedStat;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.zab.storage.EmptyVote;
@@ -15,13 +12,11 @@ import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.storage.Unsynced;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the persistent state of the Zab state machine: the epochs, the <em>commit floor</em> (the highest
@@ -282,16 +277,7 @@ public final class StoredHistory {
      */
     private boolean isSound(long zxid) {
         try {
-            storage.snapshots().read(zxid, new SnapshotSink() {
-                @Override
-                public void session(long id, int timeoutMillis) {}
-
-                @Override
-                public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {}
-
-                @Override
-                public void end(@Nullable Long digest) {}
-            });
+            SnapshotInspector.read(storage.snapshots(), zxid, () -> {});
             return true;
         } catch (CorruptStorageException damaged) {
             return false;

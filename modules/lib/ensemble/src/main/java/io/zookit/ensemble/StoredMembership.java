@@ -1,22 +1,15 @@
 package io.zookit.ensemble;
 
-import io.zookit.model.Acl;
-import io.zookit.model.PersistedStat;
-import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,24 +127,10 @@ public final class StoredMembership {
 
     /** Returns the membership in a snapshot, or the logged one if the snapshot is corrupt or has none. */
     private Membership inSnapshot(long zxid, Membership logged) {
-        AtomicReference<Membership> found = new AtomicReference<>(logged);
         try {
-            storage.snapshots().read(zxid, new SnapshotSink() {
-                @Override
-                public void session(long id, int timeoutMillis) {}
-
-                @Override
-                public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-                    if (data != null && data.hasRemaining() && path.equals(ZnodePath.CONFIG)) {
-                        found.set(Membership.parse(
-                                StandardCharsets.UTF_8.decode(data.duplicate()).toString()));
-                    }
-                }
-
-                @Override
-                public void end(@Nullable Long digest) {}
-            });
-            return Objects.requireNonNullElse(found.get(), logged);
+            byte[] config =
+                    SnapshotInspector.read(storage.snapshots(), zxid, () -> {}).config();
+            return config == null || config.length == 0 ? logged : Membership.parse(config);
         } catch (CorruptStorageException | MembershipFormatException e) {
             LOG.warn(
                     "Cannot read the membership in the snapshot at zxid {} ({}); using the one in the log",

@@ -40,8 +40,8 @@ class SnapshotStreamTest {
     private static final List<Acl> MINE = List.of(new Acl(31, new Id("digest", "me:hash")), new Acl(1, Id.ANYONE));
 
     /** Everything as text, so that it can be compared. */
-    private static final class Written implements SnapshotSink {
-        private final List<String> lines = new ArrayList<>();
+    static final class Written implements SnapshotSink {
+        final List<String> lines = new ArrayList<>();
 
         @Override
         public void session(long id, int timeoutMillis) {
@@ -59,13 +59,13 @@ class SnapshotStreamTest {
 
         @Override
         public void end(@Nullable Long digest) {
-            lines.add("end");
+            lines.add("end " + digest);
         }
     }
 
     private static byte[] streamed(Storage storage, long zxid) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotStream.writeTransfer(sink -> storage.snapshots().read(zxid, sink), out);
+        SnapshotStream.writeTransfer(sink -> storage.snapshots().read(zxid, sink), true, out);
         return out.toByteArray();
     }
 
@@ -109,9 +109,9 @@ class SnapshotStreamTest {
     }
 
     private static @Nullable Membership members(byte[] bytes) throws IOException {
-        SnapshotDecoder intake = decoder();
-        assertTrue(intake.readTransfer(ByteBuffer.wrap(bytes), new Written()), "the stream is whole");
-        return SnapshotReceiver.membersIn(intake.config());
+        SnapshotInspector inspector = new SnapshotInspector(null, () -> {});
+        assertTrue(decoder().readTransfer(ByteBuffer.wrap(bytes), inspector), "the stream is whole");
+        return SnapshotReceiver.membersIn(inspector.config());
     }
 
     private static @Nullable Membership membersBehind(String config) throws IOException {
@@ -141,7 +141,7 @@ class SnapshotStreamTest {
     @Test
     void theInitialStateIsThatOfAFreshTree() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        SnapshotStream.writeTransfer(SnapshotSender::initialState, out);
+        SnapshotStream.writeTransfer(SnapshotSender::initialState, true, out);
         DataTree tree = new DataTree(new TreeOptions(true, true));
         TreeLoader loader = tree.startLoad();
         SnapshotSink sink = new SnapshotSink() {

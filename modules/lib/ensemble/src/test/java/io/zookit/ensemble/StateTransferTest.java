@@ -57,11 +57,11 @@ class StateTransferTest {
 
     private static final TransferOutput OUTPUT = of(TransferOutput.class, (method, arguments) -> null);
 
-    private interface Answers {
+    interface Answers {
         Object answer(String method, Object[] arguments);
     }
 
-    private static <T> T of(Class<T> type, Answers answers) {
+    static <T> T of(Class<T> type, Answers answers) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
@@ -71,7 +71,7 @@ class StateTransferTest {
     @BeforeEach
     void open() {
         storage.open();
-        transfer.sendSnapshot(LEARNER, ZXID);
+        transfer.sendSnapshot(LEARNER, ZXID, true);
         assertEquals(List.of(ZXID), wanted);
         assertEquals(List.of(), sent);
     }
@@ -113,7 +113,7 @@ class StateTransferTest {
         snapshotIsTaken();
         assertThrows(IOException.class, () -> sent.get(0).writeNext(OUTPUT));
         reports.forEach(report -> report.accept(null));
-        transfer.sendSnapshot(LEARNER, 0);
+        transfer.sendSnapshot(LEARNER, 0, true);
         assertEquals(List.of(ZXID, ZXID), wanted);
         assertEquals(1, sent.size());
         snapshotIsTaken();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SnapshotDecoder {
     /** The maximum length of one field of a transfer, which is more than a znode can hold. */
-    private static final int FIELD_BYTES_MAX = 64 << 20;
+    static final int FIELD_BYTES_MAX = 64 << 20;
 
     /** The approximate heap size of an ACL entry without its text. */
     private static final int ACL_ENTRY_BYTES = 96;
@@ -41,7 +41,7 @@ public final class SnapshotDecoder {
     private int aclsLeft = UNREAD;
     private long aclBytes;
     private boolean complete;
-    private byte @Nullable [] config;
+    private @Nullable BlockTransferReader blocks;
 
     /** The offset of the first incomplete record. */
     private long recordOffset;
@@ -55,18 +55,30 @@ public final class SnapshotDecoder {
         this.missingAcl = missingAcl;
     }
 
-    /** Returns the data of {@code /zookeeper/config}, or {@code null} if none has been read. */
-    public byte @Nullable [] config() {
-        return config;
+    /** Returns the digest of a complete transfer, or {@code null} if it has none. Only a block transfer can have one. */
+    public @Nullable Long digest() {
+        return blocks == null ? null : blocks.digest();
     }
 
     /**
      * Parses all complete records of a transfer and leaves the position after the last one. Does not end the sink.
      *
-     * @return whether the closing signature has arrived
+     * @param sink may receive a block transfer (see {@link BlockTransferWriter}) if it accepts blocks
+     * @return whether the transfer is complete
      * @throws SnapshotFormatException if the transfer is malformed
      */
     public boolean readTransfer(ByteBuffer arrived, SnapshotSink sink) throws IOException {
+        if (blocks == null
+                && sessionsLeft == UNREAD
+                && sink.acceptsBlocks()
+                && arrived.remaining() >= Integer.BYTES
+                && arrived.getInt(arrived.position()) == BlockTransferWriter.MAGIC) {
+            arrived.position(arrived.position() + Integer.BYTES);
+            blocks = new BlockTransferReader();
+        }
+        if (blocks != null) {
+            return blocks.read(arrived, sink);
+        }
         SnapshotInput in = new SnapshotInput(arrived, FIELD_BYTES_MAX);
         try {
             readBody(in, sink);
@@ -146,9 +158,6 @@ public final class SnapshotDecoder {
         if (acl == null) {
             missingAcl.accept(path, aclNumber);
             acl = Acl.NOBODY;
-        }
-        if (path.equals(ZnodePath.CONFIG)) {
-            config = data;
         }
         sink.node(path.isEmpty() ? ZnodePath.ROOT : path, data == null ? null : ByteBuffer.wrap(data), acl, stat);
     }

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ public final class SnapshotStream {
         Count count = new Count();
         SnapshotEncoder encoder = new SnapshotEncoder(count);
         try {
-            sessions = new Pass(lists::of, encoder).over(content).sessions;
+            sessions = new Pass(lists::of, encoder, null).over(content).sessions;
             encoder.head(sessions, lists);
             encoder.end(zxid, null);
         } catch (IOException failure) {
@@ -59,31 +60,47 @@ public final class SnapshotStream {
     public void writeTo(OutputStream out) throws IOException {
         SnapshotEncoder encoder = new SnapshotEncoder(out);
         encoder.head(sessions, lists);
-        encoder.end(zxid, new Pass(lists::of, encoder).over(content).digest);
+        encoder.end(zxid, new Pass(lists::of, encoder, null).over(content).digest);
     }
 
-    /** Writes a snapshot in the form that follows a SNAP packet, and flushes the stream. */
-    public static void writeTransfer(Consumer<SnapshotSink> content, OutputStream out) throws IOException {
+    /**
+     * Writes a snapshot in the form that follows a SNAP packet, and flushes the stream.
+     *
+     * @param blocks whether the learner accepts a block transfer; a snapshot that is stored as blocks is then read once
+     */
+    public static void writeTransfer(Consumer<SnapshotSink> content, boolean blocks, OutputStream out)
+            throws IOException {
         SnapshotAclTable table = new SnapshotAclTable();
         ToLongFunction<List<Acl>> numbers =
                 acl -> acl.equals(Acl.OPEN_UNSAFE) ? SnapshotLayout.OPEN_ACL : table.of(acl);
-        SnapshotEncoder encoder = new SnapshotEncoder(out);
-        encoder.beginBody(new Pass(numbers, null).over(content).sessions, table);
-        new Pass(numbers, encoder).over(content);
-        encoder.endTransfer();
+        Pass first = new Pass(numbers, null, blocks ? out : null).over(content);
+        if (first.blocks != null) {
+            first.blocks.end(first.digest);
+        } else {
+            SnapshotEncoder encoder = new SnapshotEncoder(out);
+            encoder.beginBody(first.sessions, table);
+            new Pass(numbers, encoder, null).over(content);
+            encoder.endTransfer();
+        }
         out.flush();
     }
 
-    /** One pass over a snapshot. Collects the sessions, numbers the ACLs, and writes the znodes if it has an encoder. */
+    /**
+     * One pass over a snapshot. Collects the sessions, numbers the ACLs, and writes the znodes if it has an encoder. If
+     * it has a stream for blocks, the first block starts a block transfer.
+     */
     private static final class Pass implements SnapshotSink {
         private final ToLongFunction<List<Acl>> numbers;
         private final @Nullable SnapshotEncoder encoder;
         private final List<Session> sessions = new ArrayList<>();
+        private final @Nullable OutputStream blockStream;
+        private @Nullable BlockTransferWriter blocks;
         private @Nullable Long digest;
 
-        Pass(ToLongFunction<List<Acl>> numbers, @Nullable SnapshotEncoder encoder) {
+        Pass(ToLongFunction<List<Acl>> numbers, @Nullable SnapshotEncoder encoder, @Nullable OutputStream blockStream) {
             this.numbers = numbers;
             this.encoder = encoder;
+            this.blockStream = blockStream;
         }
 
         Pass over(Consumer<SnapshotSink> content) throws IOException {
@@ -107,6 +124,23 @@ public final class SnapshotStream {
                 if (encoder != null) {
                     encoder.node(path, data, number, stat);
                 }
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+
+        @Override
+        public boolean acceptsBlocks() {
+            return blockStream != null;
+        }
+
+        @Override
+        public void block(ByteBuffer block) {
+            try {
+                if (blocks == null) {
+                    blocks = new BlockTransferWriter(Objects.requireNonNull(blockStream), sessions);
+                }
+                blocks.frame(BlockTransferWriter.BLOCK, block);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -26,6 +26,12 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
      */
     public static final int SUPERVISION = 1 << 29;
 
+    /**
+     * A flag in the protocol version: after {@link QuorumMessage.Snap}, the learner also accepts snapshot blocks of
+     * version 1. Another version of the blocks needs another flag.
+     */
+    public static final int BLOCK_TRANSFER = 1 << 28;
+
     private static final int ID_BYTES = 8;
     private static final int VERSION_BYTES = 12;
     private static final int COMPLETE_BYTES = 20;
@@ -59,6 +65,11 @@ public record LearnerInfo(long serverId, int protocolVersion, long configVersion
     /** Returns whether the learner has set {@link #SUPERVISION}. */
     public boolean supportsSupervision() {
         return (protocolVersion & SUPERVISION) != 0;
+    }
+
+    /** Returns whether the learner has set {@link #BLOCK_TRANSFER}. */
+    public boolean supportsBlockTransfer() {
+        return (protocolVersion & BLOCK_TRANSFER) != 0;
     }
 
     void write(JuteWriter writer) {

@@ -140,7 +140,10 @@ class CapturedExchangeTest {
     }
 
     private static LearnerInfo plain(LearnerInfo info) {
-        return new LearnerInfo(info.serverId(), info.protocolVersion() & ~LearnerInfo.SESSION_FENCING, 0);
+        return new LearnerInfo(
+                info.serverId(),
+                info.protocolVersion() & ~(LearnerInfo.SESSION_FENCING | LearnerInfo.BLOCK_TRANSFER),
+                0);
     }
 
     private static List<QuorumMessage> acks(List<QuorumMessage> messages) {
@@ -386,7 +389,7 @@ class CapturedExchangeTest {
         }
 
         @Override
-        public void sendSnapshot(long to, long atLeastZxid) {
+        public void sendSnapshot(long to, long atLeastZxid, boolean blocks) {
             snapshotsRequested.add(atLeastZxid);
         }
 

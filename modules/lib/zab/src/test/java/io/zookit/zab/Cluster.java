@@ -265,7 +265,7 @@ final class Cluster {
         }
 
         @Override
-        public void sendSnapshot(long link, long atLeastZxid) {
+        public void sendSnapshot(long link, long atLeastZxid, boolean blocks) {
             // A snapshot that is as new as what was committed here.
             long zxid = Math.max(Math.max(snapshotZxid, node.committedZxid()), atLeastZxid);
             Remote remote = links.get(link);

@@ -31,7 +31,7 @@ public class QuietEffects implements ZabEffects, StorageEffects {
     public void sendLog(long link, long afterZxid, long throughZxid) {}
 
     @Override
-    public void sendSnapshot(long link, long atLeastZxid) {}
+    public void sendSnapshot(long link, long atLeastZxid, boolean blocks) {}
 
     @Override
     public void append(long zxid, byte[] record) {}

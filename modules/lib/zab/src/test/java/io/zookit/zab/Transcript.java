@@ -330,7 +330,7 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     @Override
-    public void sendSnapshot(long link, long atLeastZxid) {
+    public void sendSnapshot(long link, long atLeastZxid, boolean blocks) {
         effects.add("to " + link + ": SNAP of at least " + text(atLeastZxid));
     }
 

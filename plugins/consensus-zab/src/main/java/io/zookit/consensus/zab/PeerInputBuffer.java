@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
  */
 final class PeerInputBuffer {
     private static final int BYTES = 64 << 10;
+    private static final int BULK_BYTES = 512 << 10;
     private static final int KEPT_BYTES_MAX = 1 << 20;
 
     private final InputStream in;
@@ -51,6 +52,13 @@ final class PeerInputBuffer {
         bytes.position(bytes.position() + Math.max(count, 0)).flip();
         if (count < 0) {
             throw new EOFException("the peer closed the connection");
+        }
+    }
+
+    /** Enlarges the buffer, so that a bulk transfer needs fewer reads and moves fewer incomplete records. */
+    void enlarge() {
+        if (bytes.capacity() < BULK_BYTES) {
+            bytes = ByteBuffer.allocate(BULK_BYTES).put(bytes).flip();
         }
     }
 

@@ -212,6 +212,7 @@ final class QuorumLink implements TransferLink {
         try {
             if (!closed) {
                 stream.readTimeoutMillis(standstillMillis);
+                intake.enlarge();
                 while (!streamConsumer.take(intake.unread())) {
                     intake.more();
                 }

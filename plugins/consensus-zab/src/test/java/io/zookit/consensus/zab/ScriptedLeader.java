@@ -101,7 +101,7 @@ final class ScriptedLeader implements AutoCloseable {
                 writer.node(ZnodePath.CONFIG, StandardCharsets.UTF_8.encode(members), Acl.READ_UNSAFE, UNWRITTEN);
                 writer.end(null);
             }
-            SnapshotStream.writeTransfer(sink -> storage.snapshots().read(zxid, sink), out);
+            SnapshotStream.writeTransfer(sink -> storage.snapshots().read(zxid, sink), false, out);
         }
         out.flush();
     }

@@ -76,8 +76,9 @@ public interface ZabEffects {
      * @param atLeastZxid the lowest acceptable snapshot zxid. The snapshot replaces the learner's log, so with an older
      *     one the learner would lack transactions that it has acknowledged. A driver without such a snapshot takes one
      *     once the state has reached this zxid, or closes the link
+     * @param blocks whether the learner accepts a transfer of stored blocks
      */
-    void sendSnapshot(long link, long atLeastZxid);
+    void sendSnapshot(long link, long atLeastZxid, boolean blocks);
 
     /**
      * Receives the snapshot that follows the SNAP packet just received on this link, makes it durable, and replaces the

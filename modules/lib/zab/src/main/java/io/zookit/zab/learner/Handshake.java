@@ -110,6 +110,7 @@ final class Handshake {
         step = Step.DISCOVERY;
         int version = LearnerInfo.PROTOCOL_VERSION
                 | LearnerInfo.SESSION_FENCING
+                | LearnerInfo.BLOCK_TRANSFER
                 | (directory.supervises() ? LearnerInfo.SUPERVISION : 0);
         LearnerInfo info =
                 new LearnerInfo(members.self(), version, members.active().version());

@@ -41,6 +41,7 @@ public final class Learner {
     private boolean observer;
     private boolean supportsSessionFencing;
     private boolean supportsSupervision;
+    private boolean supportsBlockTransfer;
     private boolean sendsHeartbeats;
     private int channel;
     private long receivedMillis;
@@ -109,6 +110,10 @@ public final class Learner {
         return supportsSessionFencing;
     }
 
+    boolean supportsBlockTransfer() {
+        return supportsBlockTransfer;
+    }
+
     /** Returns whether both sides support heartbeats, member reports and leader transfer. */
     public boolean supportsSupervision() {
         return supportsSupervision;
@@ -135,8 +140,9 @@ public final class Learner {
         receivedMillis = millis;
     }
 
-    void introduce(long serverId, boolean observer, boolean supportsSessionFencing, boolean supportsSupervision) {
-        this.supportsSessionFencing = supportsSessionFencing;
+    void introduce(long serverId, boolean observer, LearnerInfo info, boolean supportsSupervision) {
+        this.supportsSessionFencing = info.supportsSessionFencing();
+        this.supportsBlockTransfer = info.supportsBlockTransfer();
         this.supportsSupervision = supportsSupervision;
         this.serverId = serverId;
         this.observer = observer;

@@ -171,8 +171,7 @@ public final class Learners {
                 drop(other, "the same server has reconnected");
             }
         }
-        learner.introduce(
-                serverId, observer, info.supportsSessionFencing(), settings.supervises() && info.supportsSupervision());
+        learner.introduce(serverId, observer, info, settings.supervises() && info.supportsSupervision());
     }
 
     public void dropSilent() {

@@ -87,7 +87,7 @@ public final class Synchronization {
             // learner has acknowledged none of them to this leader.
             long shared = Math.min(learner.lastZxid(), committed);
             long atLeast = Math.max(shared, wanted.merge(learner.serverId(), plan.fromZxid(), Math::min));
-            effects.sendSnapshot(learner.link(), atLeast);
+            effects.sendSnapshot(learner.link(), atLeast, learner.supportsBlockTransfer());
             return;
         }
         learner.send(plan.truncate() ? new QuorumMessage.Trunc(plan.fromZxid()) : new QuorumMessage.Diff(committed));
@@ -114,7 +114,7 @@ public final class Synchronization {
         }
         learner.startSync(true);
         learner.step(Learner.Step.STREAMING);
-        effects.sendSnapshot(learner.link(), log.history().afterZxid());
+        effects.sendSnapshot(learner.link(), log.history().afterZxid(), learner.supportsBlockTransfer());
         return true;
     }
 

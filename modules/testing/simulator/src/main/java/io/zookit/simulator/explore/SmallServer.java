@@ -232,7 +232,7 @@ final class SmallServer implements ZabEffects, StorageEffects {
     }
 
     @Override
-    public void sendSnapshot(long link, long atLeastZxid) {
+    public void sendSnapshot(long link, long atLeastZxid, boolean blocks) {
         world.send(id, link, new SmallLink.Item.SnapshotToRead(atLeastZxid));
     }
 

@@ -105,7 +105,7 @@ public final class StoredDataView {
         ByteArrayOutputStream state = new ByteArrayOutputStream();
         if (snapshotZxid != 0) {
             try {
-                SnapshotStream.writeTransfer(sink -> storage.snapshots().read(snapshotZxid, sink), state);
+                SnapshotStream.writeTransfer(sink -> storage.snapshots().read(snapshotZxid, sink), false, state);
             } catch (IOException impossible) {
                 throw new UncheckedIOException("bytes in memory cannot be written", impossible);
             }
