@@ -662,7 +662,7 @@
                 <zookit.excludedTests>
                     **/*$*,
                     MutantsTest, RecipeSimulationTest, KeeperSimulationTest, AvailabilitySimulationTest, ExplorerTest,
-                    GatewaySimulationTest, EachStepTest, recipes/FaultsTest, ZookitEnsembleTest,
+                    GatewaySimulationTest, BlockSimulationTest, EachStepTest, recipes/FaultsTest, ZookitEnsembleTest,
                     KeyMatrixTest, KeyFormsTest, netty/SecureConnectionTest, UnixSocketTest,
                     StorageFilesTest, StorageFilesContractTest,
                     EnsembleOnDiskTest, SecureLinksTest,

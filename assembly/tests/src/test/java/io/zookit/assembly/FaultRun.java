@@ -131,6 +131,11 @@ final class FaultRun implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         if (plan.software() != Software.APACHE) {
             lines.add("plugin.storage=" + plan.storage());
+            if (schedule.has(Option.BLOCK_SNAPSHOTS)
+                    && plan.software() == Software.BUILD
+                    && plan.storage().equals("mapdb")) {
+                lines.add("storage.mapdb.snapshotFormat=blocks");
+            }
             if (schedule.has(Option.LONG_HEARTBEAT_TIMEOUT)) {
                 lines.add("consensus.zab.heartbeatTimeout=3000");
             }

@@ -61,6 +61,9 @@ final class ScheduleGenerator {
         Software foreign = withOther && (seed & 3) == 3 ? Software.OTHER : Software.APACHE;
         generator.chooseMembers((seed & 1) == 0 ? Software.BUILD : foreign);
         generator.chooseOptions();
+        if (seed % 3 != 0) {
+            generator.options.add(Option.BLOCK_SNAPSHOTS);
+        }
         List<FaultStep> steps = new ArrayList<>();
         for (int i = 0; i < STEPS; i++) {
             steps.add(generator.step());

@@ -276,7 +276,9 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
             }
         };
         if (out.raw().size() > 0) {
-            sendPart(out.raw().toByteArray(), 1, next);
+            byte[] transfer = out.raw().toByteArray();
+            BlockScenario.sendsSnapshot(world, server, peer, transfer);
+            sendPart(transfer, 1, next);
         } else {
             next.run();
         }

@@ -242,6 +242,11 @@ final class ServerProcess implements StorageListener {
     }
 
     @Override
+    public void blockStored() {
+        world.trace(server.id(), "stores block", 0, 0);
+    }
+
+    @Override
     public void valueSaved() {
         valuesSavedByLogThread += disk.isLogTask() ? 1 : 0;
     }

@@ -62,7 +62,7 @@ final class SimulatedServer implements ServerView {
         interruptions = world.chance.named("interruptions " + id);
         missingData = new EmptyStartDeclaration(world, this);
         RandomStream storage = world.chance.named("storage " + id);
-        storageId = storage.of(world.storages.ids());
+        storageId = BlockScenario.storesBlocks(world.options, id) ? Storages.BLOCKS : storage.of(world.storages.ids());
         keepsOlderLog = storage.percent(OLDER_LOG_PERCENT);
         storagePace = storage.coin() ? 1 : FAST_PACE;
         world.trace(id, "stores by " + storageId, 0, 0);

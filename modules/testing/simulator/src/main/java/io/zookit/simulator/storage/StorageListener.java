@@ -8,6 +8,9 @@ public interface StorageListener {
     /** Called after a truncation, with the new last zxid or 0 if the history is empty. */
     void cutAfter(long zxid);
 
+    /** Called after a block of a snapshot is written. */
+    void blockStored();
+
     /** Called after any value is saved. */
     void valueSaved();
 

@@ -22,6 +22,9 @@ import java.util.random.RandomGenerator;
  * disks.
  */
 public final class Storages {
+    /** Selects the {@code mapdb} plugin with block snapshots. It is not one of the {@link #ids}. */
+    public static final String BLOCKS = "mapdb blocks";
+
     private static final Path DATA = Path.of("/data");
     private static final Path LOG = Path.of("/log");
 
@@ -40,6 +43,11 @@ public final class Storages {
             if (provider instanceof DiskStorageProvider onDisk) {
                 Map<String, String> given = Map.of("preAllocSize", Integer.toString(logKilobytes));
                 shipped.put(provider.id(), new Shipped(onDisk, PluginUnderTest.settings(provider, given)));
+                if (provider.id().equals("mapdb")) {
+                    Map<String, String> blocks = new TreeMap<>(given);
+                    blocks.put("snapshotFormat", "blocks");
+                    shipped.put(BLOCKS, new Shipped(onDisk, PluginUnderTest.settings(provider, blocks)));
+                }
             }
         }
         Check.state(!shipped.isEmpty(), "there is a storage on the class path");
@@ -47,13 +55,13 @@ public final class Storages {
 
     /** Returns the plugin ids in order. */
     public List<String> ids() {
-        return List.copyOf(shipped.keySet());
+        return shipped.keySet().stream().filter(id -> !id.equals(BLOCKS)).toList();
     }
 
     /**
      * Creates an unopened storage.
      *
-     * @param id the plugin id
+     * @param id the plugin id, or {@link #BLOCKS}
      * @param threads creates the storage's threads
      */
     public Storage create(

@@ -216,6 +216,17 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
             }
 
             @Override
+            public boolean acceptsBlocks() {
+                return writer.acceptsBlocks();
+            }
+
+            @Override
+            public void block(ByteBuffer block) {
+                writer.block(block);
+                listener.blockStored();
+            }
+
+            @Override
             public void end(@Nullable Long digest) {
                 writer.end(digest);
                 data.snapshotTaken(zxid);
