@@ -43,7 +43,7 @@ class WrappingRulesTest {
                 if (contract.getPackageName().startsWith(contracts) && wraps(type, contract)) {
                     contract.getMethods().stream()
                             .filter(method -> !method.getModifiers().contains(JavaModifier.STATIC))
-                            .filter(method -> !declares(type, method))
+                            .filter(method -> !declares(type, method) && !declinesBlocks(type, method))
                             .map(method -> type.getName() + " does not hand on " + contract.getSimpleName() + "."
                                     + method.getName() + "()")
                             .forEach(forgotten::add);
@@ -59,6 +59,12 @@ class WrappingRulesTest {
                 && !type.getName().equals("io.zookit.kernel.ExporterView")
                 && type.getFields().stream()
                         .anyMatch(field -> field.getRawType().equals(contract));
+    }
+
+    /** These sinks inspect each znode, so the storage must decode blocks for them. */
+    private static boolean declinesBlocks(JavaClass type, JavaMethod method) {
+        return List.of("BlockReader", "AclRecordingSink").contains(type.getSimpleName())
+                && List.of("acceptsBlocks", "block").contains(method.getName());
     }
 
     private static boolean declares(JavaClass type, JavaMethod method) {

@@ -39,8 +39,6 @@ final class SnapshotFileWriter implements SnapshotWriter {
     /** The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state. */
     private static final long FORCE_BYTES_AHEAD_OF_LOG = 16L << 20;
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
-
     private final DiskCalls disk;
     private final Path directory;
     private final Path target;
@@ -251,7 +249,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     }
 
     private void endBlock(byte kind) {
-        endBlock(kind, NOTHING);
+        endBlock(kind, ByteBuffer.allocate(0));
     }
 
     /** Writes the current block. In format 2, it continues with the bytes of {@code rest}. */
