@@ -59,7 +59,7 @@ class AuthPluginTest {
                         PluginSource.instances(
                                 new Provider(new TwoSteps(valid::get)),
                                 new Provider(new Broken()),
-                                new Provider(new Tokens()))));
+                                new Provider(new Tokens(valid::get)))));
         client = RawClient.open(server.clientAddress());
     }
 
@@ -254,7 +254,7 @@ class AuthPluginTest {
     }
 
     /** A token is a user name. Every user is in the group ops, and a renewed token does not expire. */
-    private final class Tokens implements AuthScheme {
+    record Tokens(BooleanSupplier lasts) implements AuthScheme {
         @Override
         public String scheme() {
             return "token";
@@ -270,7 +270,7 @@ class AuthPluginTest {
                     default ->
                         new AuthStep.Identities(
                                 List.of(token.replace("-renewed", ""), "@ops"),
-                                () -> token.endsWith("-renewed") || valid.get());
+                                () -> token.endsWith("-renewed") || lasts.getAsBoolean());
                 };
             };
         }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.kernel.PluginSource;
 import io.zookit.model.Acl;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.server.RawClient.Frame;
@@ -41,7 +43,14 @@ class SessionMoveTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        ensemble = TestEnsemble.start(directory, 3, "tickTime", "1000");
+        ensemble = TestEnsemble.start(
+                directory,
+                3,
+                PluginSource.instances(new AuthPluginTest.Provider(new AuthPluginTest.Tokens(() -> true))),
+                "plugin.auth",
+                "world,ip,token",
+                "tickTime",
+                "1000");
     }
 
     @AfterAll
@@ -116,6 +125,31 @@ class SessionMoveTest {
         assertEquals("/b", eventPath(next()));
         assertEquals(visible, next().zxid());
         assertEquals(1, next().xid());
+    }
+
+    @Test
+    void anExpiredTokenAheadOfItsRenewalDoesNotDisturbTheReplay() {
+        plain(ensemble.leader()).call(OpCode.CREATE, body -> {
+            body.writeString("/token");
+            body.writeBuffer(null);
+            body.writeAcls(List.of(new Acl(Permissions.ALL, new Id("token", "alice"))));
+            body.writeInt(0);
+        });
+
+        move(ensemble.otherFollower(), 1);
+        for (String token : List.of("expired", "alice-renewed")) {
+            send(Xid.AUTH, OpCode.AUTH, body -> {
+                body.writeInt(0);
+                body.writeString("token");
+                body.writeString(token);
+            });
+            assertEquals(0, next().error());
+        }
+        setWatches(Xid.RELAY_WATCHES, List.of(List.of("/token"), List.of(), List.of(), List.of(), List.of()));
+        create(1, OpCode.CREATE, "/token/child");
+        assertEquals("/token", eventPath(next()));
+        assertEquals(0, next().error());
+        assertEquals(RelayNotice.MOVABLE, notice(relay).flags());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.zookit.server;
 
+import io.zookit.kernel.PluginSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -22,16 +23,23 @@ final class TestEnsemble implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Path directory;
+    private final PluginSource plugins;
     private final Map<String, String> settings = new LinkedHashMap<>();
     private final List<@Nullable TestServer> servers = new ArrayList<>();
 
-    private TestEnsemble(Path directory) {
+    private TestEnsemble(Path directory, PluginSource plugins) {
+        this.plugins = plugins;
         this.directory = directory;
     }
 
     /** Starts servers and waits until all of them serve. */
     static TestEnsemble start(Path directory, int members, String... keysAndValues) {
-        TestEnsemble ensemble = new TestEnsemble(directory);
+        return start(directory, members, PluginSource.instances(), keysAndValues);
+    }
+
+    /** Starts servers that have further plugins besides those on the class path. */
+    static TestEnsemble start(Path directory, int members, PluginSource plugins, String... keysAndValues) {
+        TestEnsemble ensemble = new TestEnsemble(directory, plugins);
         ensemble.settings.put("tickTime", "100");
         ensemble.settings.put("maxSessionTimeout", "20000");
         ensemble.settings.put("initLimit", "50");
@@ -80,7 +88,7 @@ final class TestEnsemble implements AutoCloseable {
         }
         List<String> lines = new ArrayList<>();
         settings.forEach((key, value) -> lines.addAll(List.of(key, value)));
-        servers.set(place, TestServer.start(data, lines.toArray(new String[0])));
+        servers.set(place, TestServer.start(data, plugins, lines.toArray(new String[0])));
     }
 
     /** Changes a setting for the servers that are started from now on. */

@@ -17,6 +17,11 @@ final class TestServer implements AutoCloseable {
      * @param keysAndValues further lines of the configuration, key and value in turn
      */
     static TestServer start(Path directory, String... keysAndValues) {
+        return start(directory, PluginSource.instances(), keysAndValues);
+    }
+
+    /** Starts a server that has further plugins besides those on the class path. */
+    static TestServer start(Path directory, PluginSource plugins, String... keysAndValues) {
         Config.Builder config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
@@ -25,8 +30,9 @@ final class TestServer implements AutoCloseable {
         for (int i = 0; i < keysAndValues.length; i += 2) {
             config.set(keysAndValues[i], keysAndValues[i + 1]);
         }
-        return new TestServer(
-                ZookitServer.start(config.build(), PluginSource.services(TestServer.class.getClassLoader())));
+        return new TestServer(ZookitServer.start(
+                config.build(),
+                PluginSource.several(PluginSource.services(TestServer.class.getClassLoader()), plugins)));
     }
 
     InetSocketAddress address() {

@@ -1,6 +1,7 @@
 package io.zookit.wire;
 
 import io.zookit.model.ErrorCode;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -43,6 +44,13 @@ public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
             }
             return HEARTBEAT;
         }
+    }
+
+    /** Returns the frame of a LEAVE or CLOSE that has no zxid and no flags. */
+    public static ByteBuffer refusal(Kind kind, String reason) {
+        JuteWriter frame = new JuteWriter(256);
+        new RelayNotice(kind, 0, 0, reason.getBytes(StandardCharsets.UTF_8)).write(frame);
+        return frame.toByteBuffer();
     }
 
     /** Returns the reason for a LEAVE or CLOSE, for log messages. */

@@ -20,12 +20,10 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -272,9 +270,7 @@ public final class DecodeStage {
             if (refusal != null) {
                 // Another member may accept a session that is moving.
                 RelayNotice.Kind kind = relay.move() == null ? RelayNotice.Kind.CLOSE : RelayNotice.Kind.LEAVE;
-                JuteWriter notice = new JuteWriter(256);
-                new RelayNotice(kind, 0, 0, refusal.getBytes(StandardCharsets.UTF_8)).write(notice);
-                connection.transport().send(notice.toByteBuffer());
+                connection.transport().send(RelayNotice.refusal(kind, refusal));
             }
         }
         return refusal == null || refuse(connection, refusal);

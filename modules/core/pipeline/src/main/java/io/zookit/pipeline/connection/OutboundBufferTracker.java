@@ -8,6 +8,7 @@ import io.zookit.pipeline.connection.UnreadOutput.Segment;
 import io.zookit.pipeline.connection.UnreadOutput.Sent;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayNotice;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -235,7 +236,14 @@ public final class OutboundBufferTracker {
     public void abort(ClientConnection connection) {
         connection.abandon();
         connection.markClosed();
-        connection.transport().abort();
+        if (connection.isRelayed() && !connection.relay().ended && refresh(connection) == null) {
+            // A reset would look like a crash. It is needed only to free unread output.
+            connection.relay().ended = true;
+            connection.transport().send(RelayNotice.refusal(RelayNotice.Kind.CLOSE, "the member is short of memory"));
+            connection.transport().close();
+        } else {
+            connection.transport().abort();
+        }
         closed(connection);
     }
 

@@ -2,6 +2,7 @@ package io.zookit.pipeline.reply;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.operation.ReadContext;
 import io.zookit.operation.Request;
 import io.zookit.operation.WatchReplay;
@@ -30,11 +31,13 @@ final class MoveReplay {
     private final ServerContext server;
     private final ReplyStage replies;
     private final MemoryAccount memory;
+    private final AuditedWrites audit;
 
-    MoveReplay(ServerContext server, ReplyStage replies, MemoryAccount memory) {
+    MoveReplay(ServerContext server, ReplyStage replies, MemoryAccount memory, AuditedWrites audit) {
         this.server = server;
         this.replies = replies;
         this.memory = memory;
+        this.audit = audit;
     }
 
     /** Returns true if the request has been handled, and false if it has ended the replay and must be executed. */
@@ -88,6 +91,8 @@ final class MoveReplay {
         ErrorCode error;
         try {
             error = ResponseSequencer.writeResponse(connection, write, executed.txn(), executed.outcome(), body);
+            // The old member may have failed before it audited the write. A repeated line is better than none.
+            audit.decided(connection, connection.peer(), write.code(), write.body(), executed.outcome());
         } catch (RuntimeException mismatch) {
             // Operations assume that a transaction stems from their request, but a peer can resend anything.
             fail(

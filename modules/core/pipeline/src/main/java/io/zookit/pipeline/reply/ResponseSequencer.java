@@ -76,7 +76,7 @@ public final class ResponseSequencer {
         this.limits = limits;
         this.audit = audit;
         this.usage = usage;
-        this.replay = new MoveReplay(server, replies, memory);
+        this.replay = new MoveReplay(server, replies, memory, audit);
     }
 
     /** Replaces the limits for later requests. */

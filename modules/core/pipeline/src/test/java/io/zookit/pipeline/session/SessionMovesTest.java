@@ -19,7 +19,9 @@ import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -293,7 +295,52 @@ class SessionMovesTest {
         assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
     }
 
+    @Test
+    void aRelayThatIsClosedToFreeMemoryIsToldNotToMove() {
+        become(Role.FOLLOWING, true);
+        Client relay = fixture.move(SESSION);
+        fixture.commitMove();
+        fixture.replies.flush();
+
+        fixture.replies.unread().abort(relay.connection);
+
+        assertEquals(RelayNotice.Kind.CLOSE, notice(relay));
+        assertTrue(relay.transport.isClosed());
+    }
+
+    @Test
+    void noNoticeIsQueuedBehindUnreadOutputThatMustBeFreed() {
+        become(Role.FOLLOWING, true);
+        Client relay = fixture.move(SESSION);
+        fixture.commitMove();
+        fixture.replies.notice(relay.connection, RelayNotice.Kind.HEARTBEAT, new byte[100_000]);
+        fixture.replies.flush();
+
+        fixture.replies.unread().abort(relay.connection);
+
+        assertEquals(RelayNotice.Kind.HEARTBEAT, notice(relay));
+        assertTrue(relay.transport.isClosed());
+        assertEquals(0, fixture.memory.clientBytes());
+    }
+
+    @Test
+    void aRecoveredWriteIsAudited() {
+        become(Role.FOLLOWING, true);
+        fixture.commitFromLeader(SESSION, RelayConnect.cxid(5), new Txn.Rejected(ErrorCode.NO_AUTH.code()));
+        Client relay = fixture.move(SESSION);
+        fixture.commitMove();
+
+        assertTrue(fixture.responses.replay(
+                relay.connection, PipelineFixture.request(OpCode.CREATE, 5, PipelineFixture.create("/a", false))));
+
+        assertEquals(
+                List.of(
+                        "session=0x200000000000001\tip=127.0.0.1\toperation=create\tznode=/a\tznode_type=persistent\tresult=failure"),
+                fixture.audited);
+    }
+
     private static RelayNotice.Kind notice(Client relay) {
-        return RelayNotice.read(new JuteReader(relay.transport.frames().get(0))).kind();
+        List<ByteBuffer> frames = relay.transport.frames();
+        return RelayNotice.read(new JuteReader(frames.get(frames.size() - 1))).kind();
     }
 }
