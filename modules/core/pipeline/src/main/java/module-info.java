@@ -14,6 +14,8 @@ module io.zookit.pipeline {
     requires static org.jspecify;
 
     exports io.zookit.pipeline;
+    exports io.zookit.pipeline.auth to
+            io.zookit.simulator;
     // The types that the server builds from its configuration or uses to query a running pipeline.
     exports io.zookit.pipeline.limits to
             io.zookit.server,

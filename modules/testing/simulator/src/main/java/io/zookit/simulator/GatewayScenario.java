@@ -10,11 +10,21 @@ final class GatewayScenario {
     static final long FIRST_SEED = 400_000_000;
     static final long SEEDS = 100_000_000;
 
+    /** The client number from whose address the members accept forwarded clients. */
+    static final int TRUSTED = 108;
+    /** The client number of a gateway that the members must refuse. */
+    static final int UNTRUSTED = 109;
+
     private final Map<Long, Long> latestOpenedMicros = new HashMap<>();
     private int connections;
 
     static boolean isPartOf(SimulationOptions options) {
         return options.seed() >= FIRST_SEED && options.seed() < FIRST_SEED + SEEDS;
+    }
+
+    /** Returns whether some connections of a run come from an untrusted gateway. */
+    static boolean hasUntrustedGateway(SimulationOptions options) {
+        return options.seed() % 8 == 7;
     }
 
     /** Opens a client's connection: to its gateway if the run has gateways, and otherwise to the given server. */

@@ -2,12 +2,14 @@ package io.zookit.simulator;
 
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
+import io.zookit.pipeline.limits.GatewayTrust;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.snapshot.RetentionPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
+import java.util.List;
 import java.util.Set;
 
 /** Configures the request pipeline with small limits, so that a few requests are enough to reach each limit. */
@@ -59,7 +61,7 @@ final class ReplicaOptions {
                 options.faults().contains(Fault.RECONFIG),
                 new ReaperPolicy(SWEEP_MILLIS, SWEEP_MILLIS, 0),
                 Deployment.of(options).ensembleOptions(),
-                Limits.none(),
+                Limits.none().withGateways(new GatewayTrust(List.of(Access.identity(GatewayScenario.TRUSTED)), false)),
                 Set.of(),
                 new ServerDescription("simulated", Machine.UNKNOWN));
     }

@@ -8,8 +8,13 @@ import io.zookit.relay.SessionRelay;
 import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect.ForwardedClient;
+import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +26,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     private static final RelayOptions OPTIONS = new RelayOptions(100, 300, 1 << 20);
     private static final int BREAK_PERCENT = 3;
     private static final int BREAK_AFTER_EVENT_PERCENT = 15;
+    private static final int UNTRUSTED_PERCENT = 10;
 
     private final World world;
     private final RandomStream chance;
@@ -28,7 +34,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     private final int number;
     private final Connection<ClientFrame> client;
     private final ClientCodec codec = new ClientCodec();
-    private final SessionRelay relay = new SessionRelay(OPTIONS, this, null);
+    private final SessionRelay relay;
     private final long openedMicros;
     private long acceptedMicros = Long.MAX_VALUE;
     private long nextTickMillis = Long.MAX_VALUE;
@@ -42,6 +48,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
         this.machine = machine;
         this.number = number;
         this.client = client;
+        InetSocketAddress address = Access.address(number);
+        relay = new SessionRelay(
+                OPTIONS,
+                this,
+                new ForwardedClient(address.getAddress().getAddress(), address.getPort(), false, List.of()));
         openedMicros = world.agenda.nowMicros();
     }
 
@@ -79,7 +90,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     @Override
     public void connect() {
         SimulatedServer server = chance.of(world.servers);
-        MemberLink link = new MemberLink(world.network.connect(machine, server.machine()));
+        boolean untrusted = GatewayScenario.hasUntrustedGateway(world.options)
+                && !world.healed
+                && chance.percent(UNTRUSTED_PERCENT);
+        int source = untrusted ? GatewayScenario.UNTRUSTED : GatewayScenario.TRUSTED;
+        MemberLink link = new MemberLink(world.network.connect(machine, server.machine()), untrusted);
         member = link;
         link.connection.setDialerEndpoint(link);
         superseded = world.gateways.isSuperseded(relay.sessionId(), acceptedMicros);
@@ -89,7 +104,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
             if (process == null) {
                 link.closed();
             } else if (member == link && !world.network.isBlocked(machine, server.machine())) {
-                process.enter(() -> process.replica().accept(number, link.connection));
+                process.enter(() -> process.replica().accept(source, link.connection));
                 relay.memberConnected(now());
                 scheduleTick();
             }
@@ -147,6 +162,13 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
         return ByteBuffer.wrap(frame).getInt(Integer.BYTES) == Xid.NOTIFICATION;
     }
 
+    private static RelayNotice.@Nullable Kind noticeKind(byte[] frame) {
+        ByteBuffer payload = ByteBuffer.wrap(frame).position(Integer.BYTES);
+        return payload.getInt(Integer.BYTES) == Xid.RELAY_NOTICE
+                ? RelayNotice.read(new JuteReader(payload)).kind()
+                : null;
+    }
+
     private static void takeFrames(ByteBuffer bytes, Consumer<byte[]> consumer) {
         while (bytes.remaining() >= Integer.BYTES
                 && bytes.remaining() - Integer.BYTES >= bytes.getInt(bytes.position())) {
@@ -158,9 +180,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
 
     private final class MemberLink implements Endpoint<ClientFrame> {
         private final Connection<ClientFrame> connection;
+        private final boolean untrusted;
         private ByteBuffer input = ByteBuffer.allocate(0);
 
-        MemberLink(Connection<ClientFrame> connection) {
+        MemberLink(Connection<ClientFrame> connection, boolean untrusted) {
+            this.untrusted = untrusted;
             this.connection = connection;
         }
 
@@ -179,7 +203,14 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
             if (member != this) {
                 return;
             }
+            RelayNotice.Kind notice = noticeKind(frame);
+            if (untrusted && notice == null) {
+                throw GatewayScenario.violation(number, "is not trusted, but has forwarded its client");
+            }
             relay.memberFrame(frame, now());
+            if (notice == RelayNotice.Kind.CLOSE && !closed) {
+                throw GatewayScenario.violation(number, "has hidden a deliberate close");
+            }
             if (relay.sessionId() != 0 && acceptedMicros == Long.MAX_VALUE) {
                 acceptedMicros = world.agenda.nowMicros();
                 world.gateways.accepted(relay.sessionId(), openedMicros);

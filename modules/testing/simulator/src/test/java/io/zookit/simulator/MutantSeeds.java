@@ -109,6 +109,7 @@ public final class MutantSeeds {
                     CUMULATIVE_COMMIT_TO_APACHE,
                     CUMULATIVE_ACK_TO_APACHE,
                     REJECTED_REVALIDATION_OVERTAKES -> deployment.isMixed();
+            case UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT -> GatewayScenario.hasUntrustedGateway(options);
             case MOVE_REPLAYS_UNREADABLE_EVENTS -> KeeperScenario.isPartOf(options);
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;

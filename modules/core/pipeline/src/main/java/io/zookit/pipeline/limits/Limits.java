@@ -69,6 +69,24 @@ public record Limits(
                 GatewayTrust.NONE);
     }
 
+    /** Returns these limits with other trusted gateways. */
+    public Limits withGateways(GatewayTrust trusted) {
+        return new Limits(
+                requiredSchemes,
+                enforceQuota,
+                largeRequestBytes,
+                waitMillisMax,
+                staleness,
+                watchesPerConnection,
+                ephemeralsPerSession,
+                freeSpace,
+                connections,
+                rates,
+                sizes,
+                capacityError,
+                trusted);
+    }
+
     /** Returns a configuration in which all of these limits are disabled. */
     public static Limits none() {
         return new Limits(

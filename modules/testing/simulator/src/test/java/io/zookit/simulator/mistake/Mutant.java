@@ -244,4 +244,12 @@ public enum Mutant {
     MOVE_REPLAYS_NO_EVENTS,
     /** A member replays events without checking the ACL. */
     MOVE_REPLAYS_UNREADABLE_EVENTS,
+    /** A relay moves its session after a member has closed the connection deliberately. */
+    RELAY_HIDES_A_DELIBERATE_CLOSE,
+    /** A member accepts a forwarded client from any gateway. */
+    UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT,
+    /** A member checks ACLs against the gateway instead of its client. */
+    FORWARDED_CLIENT_HAS_THE_GATEWAYS_IDENTITY,
+    /** A member executes a resent write although it may have discarded its outcome. */
+    MOVE_TAKES_AN_UNKNOWN_WRITE_FOR_UNEXECUTED,
 }
