@@ -55,7 +55,7 @@ public final class DataTree {
     private Znode addBuiltIn(String path, List<Acl> acl, int aversion) {
         PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, aversion, EphemeralOwner.PERSISTENT, 0);
         ZnodeObject parent = znodes.directoryToChange(path, Math.max(path.lastIndexOf('/'), 1));
-        return znodes.add(parent, path, NO_BYTES, acl, stat, null);
+        return znodes.add(parent, path, NO_BYTES, acl, stat, 0);
     }
 
     /** Returns the salt of the hashes of names: that of the options, or of the blocks from which the tree was loaded. */
@@ -301,7 +301,8 @@ public final class DataTree {
         // Never decrease the parent's cversion or pzxid: during a replay, both values may already reflect a later
         // create.
         moveChildFactsForward(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
-        Znode node = znodes.add(parent, path, create.data(), create.acl(), statAtBirth(header, create), predicted);
+        Znode node =
+                znodes.add(parent, path, create.data(), create.acl(), statAtBirth(header, create), digestOf(predicted));
         Outcome outcome = Outcome.done(create, path, node.stat());
         znodes.quotas.created(path);
         if (create.type() == OpCode.CREATE_TTL) {
@@ -312,6 +313,10 @@ public final class DataTree {
             listener.created(path, node.acl(), path.substring(0, parentLength), parent.acl());
         }
         return outcome;
+    }
+
+    private static int digestOf(@Nullable ProposedChange predicted) {
+        return predicted == null ? 0 : predicted.now.digest;
     }
 
     /** Replays the creation of an existing znode. Only its ACL and the parent's cversion and pzxid are updated. */
@@ -383,7 +388,7 @@ public final class DataTree {
         if (node == null) {
             return Outcome.failed(set, set.path(), ErrorCode.NO_NODE);
         }
-        node = znodes.setData(node, header, set, predicted);
+        node = znodes.setData(node, header, set, digestOf(predicted));
         changes.add(header.zxid(), RecentChanges.Kind.DATA_CHANGED, set.path(), node.sharedAcl, node.sharedAcl);
         listener.dataChanged(set.path(), node.acl());
         return Outcome.done(set, set.path(), node.stat());

@@ -127,36 +127,51 @@ final class LeafStore {
     /** The cells of one size, in order. */
     private final class Cells {
         private final int cellBytes;
-        private final int perPage;
+        private final int pageBytes;
         private int[] pageIds = new int[1];
         private int pageCount;
-        private int count;
+
+        /** The index in {@link #pageIds} and the offset of the first unused cell. */
+        private int nextPage;
+
+        private int nextOffset;
 
         Cells(int cellBytes) {
             this.cellBytes = cellBytes;
-            perPage = PAGE_BYTES_MAX / cellBytes;
+            pageBytes = PAGE_BYTES_MAX / cellBytes * cellBytes;
         }
 
         long addLast() {
-            if (count == pageCount * perPage) {
+            if (nextPage == pageCount) {
                 if (pageCount == pageIds.length) {
                     pageIds = Arrays.copyOf(pageIds, 2 * pageCount);
                 }
-                pageIds[pageCount++] = pages.add(new byte[perPage * cellBytes]);
+                pageIds[pageCount++] = pages.add(new byte[pageBytes]);
             }
-            return address(count++);
+            long address = nextAddress();
+            nextOffset += cellBytes;
+            if (nextOffset == pageBytes) {
+                nextPage++;
+                nextOffset = 0;
+            }
+            return address;
         }
 
-        /** Keeps an empty page until the one before it is empty too, so that a create and a delete allocate none. */
+        /** Keeps one empty page, so that alternating creates and deletes allocate none. */
         long removeLast() {
-            if (--count == (pageCount - 2) * perPage) {
-                pages.release(pageIds[--pageCount]);
+            if (nextOffset == 0) {
+                if (pageCount > nextPage + 1) {
+                    pages.release(pageIds[--pageCount]);
+                }
+                nextPage--;
+                nextOffset = pageBytes;
             }
-            return address(count);
+            nextOffset -= cellBytes;
+            return nextAddress();
         }
 
-        private long address(int index) {
-            return (long) pageIds[index / perPage] << OFFSET_BITS | index % perPage * cellBytes / STEP_BYTES;
+        private long nextAddress() {
+            return (long) pageIds[nextPage] << OFFSET_BITS | nextOffset / STEP_BYTES;
         }
     }
 }

@@ -38,6 +38,12 @@ final class NodeDigest {
     /** Up to this size, copying the data is faster than making separate CRC updates. */
     private static final int COPIED_DATA_BYTES_MAX = 512;
 
+    /** The room in {@link #text} after a path. */
+    private static final int BUFFER_BYTES = 4 << 10;
+
+    /** The four bytes that leave a new CRC-32 unchanged. */
+    private static final int CRC_RESET = 0x9d0a_d96d;
+
     private static final String EXCLUDED_PREFIX = "/zookeeper/";
 
     private final CRC32 crc = new CRC32();
@@ -46,7 +52,7 @@ final class NodeDigest {
     private final ByteBuffer difference = ByteBuffer.allocate(STAT_BYTES);
 
     private final int withoutDifference = crcOfDifference();
-    private byte[] text = new byte[2 * COPIED_DATA_BYTES_MAX];
+    private byte[] text = new byte[BUFFER_BYTES];
 
     /** Returns whether the znode at a path is included in the digest. */
     static boolean counts(String path) {
@@ -59,41 +65,57 @@ final class NodeDigest {
      * @param path the full path; {@code /} for the root
      */
     int of(String path, PendingZnode node) {
+        return of(path, node.content(), node.dataOffset(), Math.max(0, node.dataLength()), node.persistedStat());
+    }
+
+    /** Returns the CRC of a znode whose data is a range of an array. */
+    int of(String path, byte[] content, int dataOffset, int dataLength, PersistedStat stat) {
         int end = path.length() == 1 ? 0 : pathInto(path);
-        int dataLength = Math.max(0, node.dataLength());
-        byte[] bytes = text;
         crc.reset();
         if (dataLength <= COPIED_DATA_BYTES_MAX) {
-            System.arraycopy(node.content(), node.dataOffset(), bytes, end, dataLength);
+            System.arraycopy(content, dataOffset, text, end, dataLength);
             end += dataLength;
         } else {
-            crc.update(bytes, 0, end);
-            crc.update(node.content(), node.dataOffset(), dataLength);
+            crc.update(text, 0, end);
+            crc.update(content, dataOffset, dataLength);
             end = 0;
         }
-        return finish(end, node.persistedStat());
+        crc.update(text, 0, statInto(end, stat));
+        return (int) crc.getValue();
     }
 
-    /** Returns the offset of the first leaf that has a digest which does not match its content, or -1. */
-    int firstMismatch(Leaves leaves) {
-        int nameStart = pathInto(leaves.parent()) + 1;
-        byte[] bytes = text;
-        bytes[nameStart - 1] = '/';
+    /**
+     * Returns whether the digests of leaves match their content, ignoring those that have none. One long CRC is several
+     * times faster than many short ones, so each leaf's input is followed by its stored digest, combined with
+     * {@link #CRC_RESET}. If the digest is right, this returns the CRC to its initial state. Any error persists.
+     */
+    boolean matches(Leaves leaves) {
+        int prefixLength = pathInto(leaves.parent() + "/");
         byte[] records = leaves.records();
+        crc.reset();
+        int end = 0;
         for (int at = 0; at < records.length; at += LeafRecord.length(records, at)) {
-            int length = LeafRecord.length(records, at) - LeafRecord.HEADER_BYTES;
-            System.arraycopy(records, at + LeafRecord.HEADER_BYTES, bytes, nameStart, length);
-            crc.reset();
             int stored = LeafRecord.digest(records, at);
-            if (stored != 0 && stored != finish(nameStart + length, LeafRecord.stat(records, at))) {
-                return at;
+            if (stored == 0) {
+                continue;
             }
+            int length = LeafRecord.length(records, at) - LeafRecord.HEADER_BYTES;
+            if (end + prefixLength + length + STAT_BYTES + Integer.BYTES > text.length) {
+                crc.update(text, 0, end);
+                end = 0;
+            }
+            System.arraycopy(text, 0, text, end, prefixLength);
+            System.arraycopy(records, at + LeafRecord.HEADER_BYTES, text, end + prefixLength, length);
+            end = statInto(end + prefixLength + length, LeafRecord.stat(records, at));
+            INT.set(text, end, Integer.reverseBytes(stored) ^ CRC_RESET);
+            end += Integer.BYTES;
         }
-        return -1;
+        crc.update(text, 0, end);
+        return crc.getValue() == 0;
     }
 
-    /** Appends a stat to the first {@code end} bytes of {@link #text}, adds them all to the CRC, and returns it. */
-    private int finish(int end, PersistedStat stat) {
+    /** Writes a stat at an offset of {@link #text}, and returns the offset after it. */
+    private int statInto(int end, PersistedStat stat) {
         byte[] bytes = text;
         LONG.set(bytes, end, stat.czxid());
         LONG.set(bytes, end + MZXID, stat.mzxid());
@@ -104,8 +126,7 @@ final class NodeDigest {
         INT.set(bytes, end + CVERSION, stat.cversion());
         INT.set(bytes, end + AVERSION, stat.aversion());
         LONG.set(bytes, end + OWNER, stat.ephemeralOwner());
-        crc.update(bytes, 0, end + STAT_BYTES);
-        return (int) crc.getValue();
+        return end + STAT_BYTES;
     }
 
     /**
@@ -113,10 +134,7 @@ final class NodeDigest {
      * length in bytes.
      */
     private int pathInto(String path) {
-        int bytesMax = path.length() * NameBytes.CHARACTER_BYTES_MAX
-                + LeafRecord.NAME_BYTES_MAX
-                + COPIED_DATA_BYTES_MAX
-                + STAT_BYTES;
+        int bytesMax = path.length() * NameBytes.CHARACTER_BYTES_MAX + BUFFER_BYTES;
         if (text.length < bytesMax) {
             text = new byte[bytesMax];
         }

@@ -57,26 +57,33 @@ public final class TreeLoader implements BlockContent {
         prepare(path, data, acl, stat).run();
     }
 
-    /** Copies the arguments of {@link #load}, and returns the task that loads the znode. */
+    /** Copies the arguments of {@link #load}, computes the digest, and returns the task that loads the znode. */
     public Runnable prepare(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        byte[] copy = data == null ? null : new byte[data.remaining()];
-        if (data != null) {
-            data.get(data.position(), copy);
-        }
+        byte[] copy = copy(data);
         List<Acl> list = List.copyOf(acl);
-        return () -> add(path.isEmpty() ? ZnodePath.ROOT : path, copy, list, stat);
+        byte[] content = copy == null ? new byte[0] : copy;
+        int digest = znodes.digestEnabled() ? digests.of(path, content, 0, content.length, stat) : 0;
+        return () -> add(path.isEmpty() ? ZnodePath.ROOT : path, copy, list, stat, digest);
     }
 
     /** Verifies the digests of leaves, and returns the task that copies their records into the tree. */
     public Runnable prepare(Leaves leaves) {
-        int mismatch = znodes.digestEnabled() ? digests.firstMismatch(leaves) : -1;
-        if (mismatch >= 0) {
-            throw broken(leaves, mismatch, "does not match its digest");
+        if (znodes.digestEnabled() && !digests.matches(leaves)) {
+            throw broken(leaves, 0, "or a sibling does not match its digest");
         }
         return () -> add(leaves);
     }
 
-    private void add(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat) {
+    private static byte @Nullable [] copy(@Nullable ByteBuffer data) {
+        if (data == null) {
+            return null;
+        }
+        byte[] copy = new byte[data.remaining()];
+        data.get(data.position(), copy);
+        return copy;
+    }
+
+    private void add(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat, int digest) {
         int slash = path.lastIndexOf('/');
         boolean isRoot = path.equals(ZnodePath.ROOT);
         ZnodeObject parent = isRoot || slash < 0 ? null : znodes.directoryToChange(path, Math.max(slash, 1));
@@ -86,14 +93,15 @@ public final class TreeLoader implements BlockContent {
         if ((parent == null ? znodes.root() : znodes.child(parent, path, slash + 1, path.length())) != null) {
             throw broken(path, stat.czxid(), "is there twice");
         }
-        znodes.add(parent, path, data, acl, stat, null);
+        znodes.add(parent, path, data, acl, stat, digest);
     }
 
     private void add(Leaves leaves) {
         String path = leaves.parent().isEmpty() ? ZnodePath.ROOT : leaves.parent();
         Znode parent = znodes.find(path, path.length());
         if (parent == null || !znodes.addLeaves(parent, path, leaves)) {
-            BlockContent.super.leaves(leaves);
+            BlockContent singly = (leaf, data, acl, stat) -> add(leaf, copy(data), acl, stat, 0);
+            singly.leaves(leaves);
         }
     }
 

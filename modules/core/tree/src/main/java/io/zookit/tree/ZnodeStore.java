@@ -243,7 +243,7 @@ final class ZnodeStore {
      * @param parent the parent, or {@code null} for the root
      * @param data the data; the caller must not modify it afterward
      * @param stat the persisted stat
-     * @param predicted the prediction made when the change was proposed, or {@code null} if there is none
+     * @param knownDigest the new digest of the znode, or 0 to compute it
      */
     Znode add(
             @Nullable ZnodeObject parent,
@@ -251,7 +251,7 @@ final class ZnodeStore {
             byte @Nullable [] data,
             List<Acl> acl,
             PersistedStat stat,
-            @Nullable ProposedChange predicted) {
+            int knownDigest) {
         int slash = path.lastIndexOf('/');
         ChildTable siblings = parent == null ? null : childTable(parent, path, slash);
         Znode node = newZnode(siblings, path, data, acls.use(acl), stat);
@@ -262,7 +262,7 @@ final class ZnodeStore {
             siblings.addToTotals(1, node.dataBytes());
         }
         if (node.isDigested()) {
-            setDigest(node, digest(path, node, predicted));
+            setDigest(node, digest(path, node, knownDigest));
         }
         if (walk != null) {
             walk.created(node);
@@ -426,16 +426,16 @@ final class ZnodeStore {
     /**
      * Replaces the data and updates the version, mzxid and mtime.
      *
-     * @param predicted the prediction made when the change was proposed, or {@code null} if there is none
+     * @param knownDigest the new digest of the znode, or 0 to compute it
      * @return the znode, of which the given view may no longer be valid
      */
-    Znode setData(Znode before, TxnHeader header, Txn.SetData set, @Nullable ProposedChange predicted) {
+    Znode setData(Znode before, TxnHeader header, Txn.SetData set, int knownDigest) {
         String path = set.path();
         int bytesBefore = before.dataBytes();
         changeCount++;
         Znode node = replaceData(before, path, set.data(), header.zxid(), header.timeMillis(), set.version());
         if (node.isDigested()) {
-            setDigest(node, digest(path, node, predicted));
+            setDigest(node, digest(path, node, knownDigest));
         }
         if (!quotas.isEmpty()) {
             quotas.changed(path, 0, node.dataBytes() - bytesBefore);
@@ -550,8 +550,8 @@ final class ZnodeStore {
         }
     }
 
-    private int digest(String path, Znode node, @Nullable ProposedChange predicted) {
-        return predicted == null ? nodeDigest.of(path, node) : predicted.now.digest;
+    private int digest(String path, Znode node, int knownDigest) {
+        return knownDigest == 0 ? nodeDigest.of(path, node) : knownDigest;
     }
 
     private void setDigest(Znode node, int now) {
