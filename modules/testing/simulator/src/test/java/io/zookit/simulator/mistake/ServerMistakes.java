@@ -49,8 +49,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "Recovery",
-                            "decoder.decode(path, data, acl, stat)",
-                            "decoder.decode(path, data, Acl.OPEN_UNSAFE, stat)"))),
+                            "loader.prepare(path, data, acl, stat)",
+                            "loader.prepare(path, data, Acl.OPEN_UNSAFE, stat)"))),
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
@@ -72,8 +72,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "Snapshots",
-                            "storage, purger, zxid, isLogged,",
-                            "storage, purger, zxid + 1, isLogged,"))),
+                            "zxid,\n                state.tree().hashSalt(),",
+                            "zxid + 1, state.tree().hashSalt(),"))),
             entry(
                     Mutant.ANSWERED_BEFORE_COMMIT,
                     List.of(new Edit(
