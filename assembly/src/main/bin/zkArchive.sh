@@ -107,6 +107,9 @@ done
 port="$(sed -n 's/.*ready: .*:\([0-9]*\)$/\1/p' "$work/output")"
 { exec 3<> "/dev/tcp/127.0.0.1/$port" && echo -n srvr >&3 && cat <&3 > /dev/null; } 2> /dev/null
 exec 3>&-
+# A restart reads a snapshot, and writing one loads most of the same classes. The server takes it while the clients below run.
+request="$work/data/snapshot-request"
+[ ! -d "$work/data" ] || : > "$request"
 # The command line for clients has an archive of its own, of one command with this server.
 client="$ZOOKEEPER_PREFIX/client-classes.jsa"
 rm -f "$client.new"
@@ -114,6 +117,10 @@ JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new -Xlog:cds=off 
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
 printf '%s\n' "create /archive" "set /archive data" "delete /archive" |
   JVMFLAGS="" "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" > /dev/null 2>&1
+for ((tenths = 0; tenths < 50; tenths++)); do
+  [ -e "$request" ] || [ -e "$request.running" ] || break
+  sleep 0.1
+done
 kill "$server"
 wait "$server"
 
