@@ -4,5 +4,4 @@ module io.zookit.wire {
     requires static org.jspecify;
 
     exports io.zookit.wire;
-    exports io.zookit.wire.block;
 }

@@ -1,6 +1,6 @@
 package io.zookit.tree;
 
-import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.LeafRecord;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

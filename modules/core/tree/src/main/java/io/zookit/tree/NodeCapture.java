@@ -2,9 +2,9 @@ package io.zookit.tree;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
-import io.zookit.wire.block.BlockContent;
-import io.zookit.wire.block.LeafRecord;
-import io.zookit.wire.block.Leaves;
+import io.zookit.wire.BlockContent;
+import io.zookit.wire.LeafRecord;
+import io.zookit.wire.Leaves;
 import java.nio.ByteBuffer;
 import java.util.List;
 

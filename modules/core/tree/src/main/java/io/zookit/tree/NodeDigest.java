@@ -1,8 +1,8 @@
 package io.zookit.tree;
 
 import io.zookit.model.PersistedStat;
-import io.zookit.wire.block.LeafRecord;
-import io.zookit.wire.block.Leaves;
+import io.zookit.wire.LeafRecord;
+import io.zookit.wire.Leaves;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;

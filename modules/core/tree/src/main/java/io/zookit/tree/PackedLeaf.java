@@ -1,7 +1,7 @@
 package io.zookit.tree;
 
 import io.zookit.model.PersistedStat;
-import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.LeafRecord;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

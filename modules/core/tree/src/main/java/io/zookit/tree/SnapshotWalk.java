@@ -1,7 +1,7 @@
 package io.zookit.tree;
 
 import io.zookit.model.Check;
-import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.LeafRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

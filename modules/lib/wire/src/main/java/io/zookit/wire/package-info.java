@@ -6,6 +6,7 @@
  * TxnCodec                                             transactions, as logged and sent to learners
  * ElectionGreeting / ElectionNotification              messages on the election port
  * QuorumMessage / QuorumCodec                          messages between a leader and its learners
+ * BlockEncoder / BlockDecoder, LeafRecord              snapshot blocks, as stored and sent between members
  * </pre>
  * Decoding any input either returns a value or throws {@link io.zookit.wire.WireFormatException}. Lengths are checked
  * against the available bytes before memory is allocated.

@@ -3,7 +3,7 @@ package io.zookit.tck;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.SnapshotWriter;
-import io.zookit.wire.block.BlockEncoder;
+import io.zookit.wire.BlockEncoder;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

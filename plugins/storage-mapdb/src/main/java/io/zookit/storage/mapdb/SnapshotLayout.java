@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  *   RECORDS    whole records
  *   PART       a fragment of a record that is too large for one block; more fragments follow
  *   LAST_PART  the last fragment
- *   TREE       one block of {@link io.zookit.wire.block.BlockEncoder}, of any length
+ *   TREE       one block of {@link io.zookit.wire.BlockEncoder}, of any length
  *   FOOTER     long sessions, long NODE records, int number of preceding blocks, int CRC32C of their crc fields,
  *              byte hasDigest, long digest
  *

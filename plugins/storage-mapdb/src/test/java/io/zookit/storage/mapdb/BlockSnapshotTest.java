@@ -16,7 +16,7 @@ import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.SimulatedDiskFixture;
 import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageFixture;
-import io.zookit.wire.block.BlockEncoder;
+import io.zookit.wire.BlockEncoder;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
-import io.zookit.wire.block.BlockContent;
+import io.zookit.wire.BlockContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

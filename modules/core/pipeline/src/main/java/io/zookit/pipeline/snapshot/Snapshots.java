@@ -13,7 +13,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
-import io.zookit.wire.block.LeafRecord;
+import io.zookit.wire.LeafRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.zookit.wire.block;
+package io.zookit.wire;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;

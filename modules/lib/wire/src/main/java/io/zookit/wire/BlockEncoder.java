@@ -1,8 +1,7 @@
-package io.zookit.wire.block;
+package io.zookit.wire;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
-import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
 import java.util.IdentityHashMap;
 import java.util.List;

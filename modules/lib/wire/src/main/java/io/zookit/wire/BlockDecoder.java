@@ -1,10 +1,8 @@
-package io.zookit.wire.block;
+package io.zookit.wire;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
-import io.zookit.wire.JuteReader;
-import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
