@@ -525,6 +525,11 @@
                                         </data>
                                         <data>
                                             <type>file</type>
+                                            <src>${project.basedir}/../deploy/zookit-gateway.service</src>
+                                            <dst>/lib/systemd/system/zookit-gateway.service</dst>
+                                        </data>
+                                        <data>
+                                            <type>file</type>
                                             <src>${project.basedir}/../deploy/debian/zoo.cfg</src>
                                             <dst>/etc/zookit/zoo.cfg</dst>
                                             <conffile>true</conffile>
