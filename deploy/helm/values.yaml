@@ -45,6 +45,12 @@ superuser:
   secret: ""
   key: password
 
+# A Secret with 32 random bytes for session.secretFile. Gateways need it to move SASL sessions. To add it to a running ensemble, see
+# docs/operate/kubernetes.md.
+session:
+  secret: ""
+  key: secret
+
 persistence:
   # Without it data is gone with its pod.
   enabled: true

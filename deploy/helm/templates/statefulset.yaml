@@ -112,6 +112,10 @@ spec:
             - name: tls-servers
               mountPath: /tls/servers
             {{- end }}
+            {{- if (.Values.session).secret }}
+            - name: session
+              mountPath: /session
+            {{- end }}
       volumes:
         - name: configuration
           configMap:
@@ -124,6 +128,12 @@ spec:
         {{- end }}
         {{- with .Values.tls.clients.secret }}
         - name: tls-clients
+          secret:
+            secretName: {{ . | quote }}
+            defaultMode: 0440
+        {{- end }}
+        {{- with (.Values.session).secret }}
+        - name: session
           secret:
             secretName: {{ . | quote }}
             defaultMode: 0440

@@ -79,6 +79,7 @@ class HelmChartIT {
                 "replica=3",
                 "tls.clients.only=true",
                 "backup.enabled=true",
+                "session.secret=a,config.session\\.secretFile=/b",
                 "backup.keep=0",
                 "backup.rclone.destination=/tmp/lost-with-the-pod",
                 "backup.enabled=true,backup.existingClaim=a,backup.rclone.destination=b:c",
@@ -102,6 +103,22 @@ class HelmChartIT {
         String heap = Chart.environment(container(Chart.render(directory, "--set", values)))
                 .get("ZK_SERVER_HEAP");
         assertEquals(values.split("[=,]")[1], heap);
+    }
+
+    @Test
+    void membersGetTheSessionSecretAndTheTrustedGateways() throws Exception {
+        Chart chart = Chart.render(
+                directory,
+                "--set",
+                "session.secret=shared,session.key=bytes,config.gateway\\.trusted\\.1=x509:CN=gateway");
+        Properties lines = new Properties();
+        lines.load(new StringReader(Chart.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")));
+        assertEquals("x509:CN=gateway", lines.getProperty("gateway.trusted.1"));
+        assertEquals("/session/bytes", lines.getProperty("session.secretFile"));
+        assertTrue(Chart.list(container(chart), "volumeMounts")
+                .contains(Map.of("name", "session", "mountPath", "/session")));
+        assertTrue(Chart.list(pod(chart), "volumes")
+                .contains(Map.of("name", "session", "secret", Map.of("secretName", "shared", "defaultMode", 0440))));
     }
 
     @Test
