@@ -22,7 +22,7 @@ final class CuratorApplication implements AutoCloseable {
     /** The znode that all applications write and watch. */
     static final String COUNTER = "/counter";
 
-    private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(Long.getLong("zookit.gateway.paceMillis", 20));
 
     final AtomicLong disconnects = new AtomicLong();
     final AtomicLong lostLeaderships = new AtomicLong();

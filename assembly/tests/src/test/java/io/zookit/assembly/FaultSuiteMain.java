@@ -72,7 +72,7 @@ final class FaultSuiteMain {
             switch (word) {
                 case "--distribution" -> System.setProperty("zookit.distribution", value(word, words));
                 case "--other" -> System.setProperty("zookit.otherDistribution", value(word, words));
-                case "--gateway" -> System.setProperty("zookit.viaGateway", "true");
+                case "--gateway" -> System.setProperty(GatewayProcess.PROPERTY, "true");
                 case "--jobs" -> jobs = positive(word, words);
                 case "--rounds" -> rounds = positive(word, words);
                 case "--list" -> list = true;

@@ -11,6 +11,8 @@ import java.util.Map;
 
 /** A session gateway of the built distribution. */
 final class GatewayProcess implements AutoCloseable {
+    static final String PROPERTY = "zookit.viaGateway";
+
     private final int port = Server.freePort();
     private final int metricsPort = Server.freePort();
     private final Running running;
@@ -33,7 +35,7 @@ final class GatewayProcess implements AutoCloseable {
 
     /** Returns whether the property {@code zookit.viaGateway} routes the clients of other tests through a gateway. */
     static boolean isRequested() {
-        return Boolean.getBoolean("zookit.viaGateway");
+        return Boolean.getBoolean(PROPERTY);
     }
 
     static Running launch(Path directory, List<String> options) {

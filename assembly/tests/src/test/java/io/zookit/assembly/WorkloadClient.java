@@ -37,7 +37,7 @@ final class WorkloadClient {
         READER,
         /** A writer that keeps moving its session to a random member, with requests in flight. */
         ROAMER,
-        /** A writer that connects only to the gateway. Its home member stands for whichever member the gateway uses. */
+        /** A writer that connects only to the gateway. Its home member represents whichever member the gateway uses. */
         RELAYED,
         /** Opens a short session on one random member after another, and accepts read-only mode. */
         VISITOR;

@@ -177,7 +177,7 @@ record GatewayOptions(
         }
     }
 
-    /** Returns whether members must be told who a client is, because the gateway's own identity would differ from it. */
+    /** Returns whether a client's identity must be forwarded, because the gateway's own identity would differ from it. */
     boolean mustForward(PeerFacts client) {
         return privateCertificate
                 || !client.certificates().isEmpty()
