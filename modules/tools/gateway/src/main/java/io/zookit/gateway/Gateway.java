@@ -19,10 +19,7 @@ import org.slf4j.event.Level;
 
 /** Accepts clients, and holds what their connections share: the members, the limits and the timers. */
 final class Gateway implements ConnectionHandler {
-    static final int TICK_MILLIS = 25;
-
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    private static final int STALL_MILLIS = 8 * TICK_MILLIS;
     private static final int WARNING_INTERVAL_MILLIS = 10_000;
     /** The number of sessions that are rebalanced after one query of the members. */
     private static final int REBALANCED_MAX = 200;
@@ -37,8 +34,6 @@ final class Gateway implements ConnectionHandler {
     private final Map<String, Long> nextWarningMillis = new HashMap<>();
     private int nextNumber = new SplittableRandom().nextInt();
     private long bytes;
-    private long lastTickMillis;
-    private boolean skippedTick;
 
     /** @param bytesMax the limit on the requests, responses, watches and credentials that all connections hold */
     Gateway(GatewayOptions options, Transport transport, long bytesMax) {
@@ -126,16 +121,10 @@ final class Gateway implements ConnectionHandler {
         }
     }
 
-    void tick() {
-        long now = nowMillis();
-        // After a stall of this process, read the heartbeats that have arrived before concluding that a member is
-        // silent.
-        skippedTick = !skippedTick && now - lastTickMillis > STALL_MILLIS;
-        lastTickMillis = now;
-        clients.removeIf(client -> client.finish(now));
-        if (!skippedTick) {
-            clients.forEach(client -> tick(client, now));
-        }
+    /** Handles the deadlines up to a time; see {@link Ticker}. */
+    void tick(long dueMillis) {
+        clients.removeIf(client -> client.finish(dueMillis));
+        clients.forEach(client -> tick(client, dueMillis));
         long available = members.serving(false) + (options.allowPlainProxy() ? members.serving(true) : 0);
         metrics.publish(clients.size(), bytes, available, members.all());
     }

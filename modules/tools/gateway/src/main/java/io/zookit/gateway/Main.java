@@ -65,7 +65,10 @@ public final class Main {
                 Executors.newSingleThreadScheduledExecutor(new NamedThreads("gateway", "timer"));
         running.push(timer::shutdown);
         var unused = timer.scheduleWithFixedDelay(
-                () -> transport.execute(gateway::tick), 0, Gateway.TICK_MILLIS, TimeUnit.MILLISECONDS);
+                new Ticker(transport::execute, gateway::nowMillis, gateway::tick),
+                0,
+                Ticker.INTERVAL_MILLIS,
+                TimeUnit.MILLISECONDS);
 
         List<Endpoint> bound = new ArrayList<>();
         String host = options.address();

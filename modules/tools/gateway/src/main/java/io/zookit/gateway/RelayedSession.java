@@ -83,8 +83,10 @@ final class RelayedSession implements Upstream, RelayEffects {
     }
 
     @Override
-    public void tick(long now) {
-        relay.tick(now);
+    public void tick(long dueMillis) {
+        if (relay.deadlineMillis() <= dueMillis) {
+            relay.tick(gateway.nowMillis());
+        }
     }
 
     @Override
