@@ -62,7 +62,9 @@ final class ChangePredictor {
         byte[] bytes = data == null ? NO_BYTES : data;
         PersistedStat stat = DataTree.statAtBirth(header, create);
         boolean ephemeral = tree.znodes().owners.isSession(stat.ephemeralOwner());
-        putData(path, null, new ChangedZnode(stat, ephemeral, create.acl(), bytes, data == null ? -1 : bytes.length));
+        ChangedZnode now = new ChangedZnode(stat, ephemeral, create.acl(), bytes, data == null ? -1 : bytes.length);
+        now.packed = PackedLeaf.fits(path, bytes.length, stat);
+        putData(path, null, now);
     }
 
     private void changeChildren(String path, @Nullable PendingZnode node, int added, int cversion, long zxid) {

@@ -2,6 +2,7 @@ package io.zookit.tree;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import io.zookit.wire.LeafRecord;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,10 @@ final class ChangedZnode implements PendingZnode {
     final @Nullable Znode committed;
 
     boolean exists = true;
+
+    /** Whether the znode is expected to be a {@link PackedLeaf}. An object never becomes one. */
+    boolean packed;
+
     private final long czxid;
     private long mzxid;
     private long pzxid;
@@ -44,6 +49,7 @@ final class ChangedZnode implements PendingZnode {
     ChangedZnode(PendingZnode basis, long zxid) {
         this.zxid = zxid;
         committed = basis instanceof ChangedZnode changed ? changed.committed : (Znode) basis;
+        packed = isPacked(basis);
         czxid = basis.czxid();
         mzxid = basis.mzxid();
         pzxid = basis.pzxid();
@@ -84,12 +90,17 @@ final class ChangedZnode implements PendingZnode {
         return node instanceof ChangedZnode changed ? changed.digest : ((Znode) node).digest();
     }
 
+    static boolean isPacked(PendingZnode node) {
+        return node instanceof ChangedZnode changed ? changed.packed : node instanceof PackedLeaf;
+    }
+
     ChangedZnode gone() {
         exists = false;
         return this;
     }
 
     ChangedZnode withData(byte[] data, int length, int newVersion, long timeMillis) {
+        packed &= LeafRecord.fits(length, timeMillis);
         content = data;
         dataOffset = 0;
         dataLength = length;
@@ -102,18 +113,19 @@ final class ChangedZnode implements PendingZnode {
     ChangedZnode withAcl(List<Acl> newAcl, int newAversion) {
         acl = newAcl;
         aversion = newAversion;
-        return withStableData();
+        return asObject();
     }
 
     ChangedZnode withChildren(int count, int newCversion, long newPzxid) {
         childCount = count;
         cversion = newCversion;
         pzxid = newPzxid;
-        return withStableData();
+        return asObject();
     }
 
-    /** Copies the data if it is in the cell of a packed leaf, which an earlier proposal may give to another leaf. */
-    private ChangedZnode withStableData() {
+    /** Also copies the data if it is in the cell of a packed leaf, which an earlier proposal may give to another leaf. */
+    private ChangedZnode asObject() {
+        packed = false;
         if (committed instanceof PackedLeaf && content == committed.content()) {
             content = Arrays.copyOfRange(content, dataOffset, dataOffset + Math.max(0, dataLength));
             dataOffset = 0;

@@ -56,15 +56,15 @@ final class HeapGrowth {
     }
 
     private static void addState(HeapUsage usage, String path, PendingZnode node, int count) {
-        int nameBytes = NameBytes.length(path, path.lastIndexOf('/') + 1, path.length());
+        int nameStart = path.lastIndexOf('/') + 1;
         int dataBytes = Math.max(0, node.dataLength());
-        if (!hasDetails(node) && PackedLeaf.fits(path, dataBytes, node.persistedStat())) {
-            usage.addCell(nameBytes + dataBytes, count);
+        if (ChangedZnode.isPacked(node)) {
+            usage.addCell(path.length() - nameStart + dataBytes, count);
             return;
         }
         usage.add(Part.ZNODE, count);
         usage.add(Part.REFERENCE, SLOTS_PER_CHILD * count);
-        usage.addArray(nameBytes + 1L, count);
+        usage.addArray(NameBytes.length(path, nameStart - 1, path.length()), count);
         usage.addArray(dataBytes, count);
         usage.add(Part.DETAILS, hasDetails(node) ? count : 0);
         if (node.childCount() > 0) {

@@ -48,7 +48,7 @@ final class ZnodeStore {
     private @Nullable SnapshotWalk walk;
     /**
      * Caches the last parent znode (directory) looked up, because consecutive requests often have the same parent. The
-     * parent's path is stored as a prefix of a longer string. Cleared whenever a znode is removed.
+     * parent's path is stored as a prefix of a longer string. Cleared whenever it may have been removed.
      */
     private @Nullable ZnodeObject lastDirectory;
 
@@ -377,8 +377,10 @@ final class ZnodeStore {
      */
     void remove(ZnodeObject parent, String path, Znode node) {
         forget(node, path);
-        forEachBelow(node, path, this::forget);
-        lastDirectory = null;
+        if (node instanceof ZnodeObject) {
+            forEachBelow(node, path, this::forget);
+            lastDirectory = null;
+        }
         parent.removeChild(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), walk == null, usage);
         if (node instanceof PackedLeaf leaf) {
             leaves.free(leaf);

@@ -100,6 +100,15 @@ class HeapUsageTest extends DataTreeFixture {
     }
 
     @Test
+    void aLeafThatGrowsAndShrinksIsPredictedToRemainAnObject() {
+        apply(1, create("/a", 1));
+        PendingTree pending = new PendingTree(tree);
+        Txn grow = new Txn.SetData(OpCode.SET_DATA, "/a", new byte[600], 1);
+        pending.addTentatively(new TxnHeader(SESSION, 1, 2, 0), new Txn.Multi(List.of(grow, set("/a", 2))));
+        assertTrue(pending.tentativeGrowth(WIDE).persistentBytes() >= 50);
+    }
+
+    @Test
     void aSnapshotStepCapturesABoundedAmountOfData() {
         for (int i = 0; i < 100; i++) {
             apply(i + 1, new Txn.Create(OpCode.CREATE, "/n" + i, new byte[100_000], OPEN, false, 0, i + 1));
