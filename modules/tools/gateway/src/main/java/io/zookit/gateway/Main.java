@@ -65,7 +65,7 @@ public final class Main {
                 Executors.newSingleThreadScheduledExecutor(new NamedThreads("gateway", "timer"));
         running.push(timer::shutdown);
         var unused = timer.scheduleWithFixedDelay(
-                new Ticker(transport::execute, gateway::nowMillis, gateway::tick),
+                new Ticker(transport, gateway::nowMillis, gateway::tick),
                 0,
                 Ticker.INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);

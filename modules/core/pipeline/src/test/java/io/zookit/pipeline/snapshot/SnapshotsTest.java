@@ -67,6 +67,17 @@ class SnapshotsTest {
     }
 
     @Test
+    void aSnapshotIsDueEarlierAfterBlocks() {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
+        write(snapshots, SET, RECORD_BYTES, 500, 1_600);
+        assertTrue(snapshots.isIdle() && completed == 0);
+
+        snapshots.recoveredBlocks(true);
+        write(snapshots, SET, RECORD_BYTES, 0, 5_000);
+        assertEquals(1, completed);
+    }
+
+    @Test
     void everyOperationOfAMultiCountsTowardTheBudget() {
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
         write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 3_000, 20, 2_000);
