@@ -21,11 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Curator applications with digest, SASL and certificate identities while members freeze, crash and restart. {@code zookit.gateway.rounds} sets the
- * number of each fault. With {@code zookit.gateway.route=direct} or {@code apache}, the clients use no gateway, and the test only prints its figures.
+ * number of each fault, and {@code zookit.gateway.outages} their kinds.
+ * With {@code zookit.gateway.route=direct} or {@code apache}, the clients use no gateway, and the test only prints its figures.
  */
 class GatewayFaultsIT {
     private static final int ROUNDS = Integer.getInteger("zookit.gateway.rounds", 1);
     private static final String ROUTE = System.getProperty("zookit.gateway.route", "gateway");
+    private static final String OUTAGES = System.getProperty("zookit.gateway.outages", "FREEZE,KILL,ROLLING_RESTART");
     private static final boolean VIA_GATEWAY = ROUTE.equals("gateway");
     private static final int APPLICATIONS = 6;
 
@@ -52,7 +54,8 @@ class GatewayFaultsIT {
             try (Client client = ensemble.client()) {
                 client.zk().create(CuratorApplication.COUNTER, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            for (Outage outage : Outage.values()) {
+            for (String name : OUTAGES.split(",", -1)) {
+                Outage outage = Outage.valueOf(name);
                 try {
                     for (int i = 0; i < APPLICATIONS; i++) {
                         var client = CuratorFrameworkFactory.builder()

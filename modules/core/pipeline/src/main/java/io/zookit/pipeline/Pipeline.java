@@ -296,7 +296,7 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    /** Asks gateways and other relays to move their sessions to other members, and waits briefly until they have left. */
+    /** Sends LEAVE to gateways and other relays, so that they move their sessions to other members, and waits briefly until they have left. */
     public void dismissRelays() {
         if (closed || stages.server.role().isStandalone() || stages.relays.count() == 0) {
             return;

@@ -21,7 +21,7 @@ final class ChildPage {
 
     private static final long FREE = 0;
 
-    /** Stands for the child at the same index of {@link #objects}. The address of a leaf is always greater. */
+    /** Refers to the child at the same index of {@link #objects}. The address of a leaf is always greater. */
     private static final long OBJECT = 1;
 
     private static final long ADDRESS_MASK = (1L << LeafStore.ADDRESS_BITS) - 1;
@@ -188,7 +188,7 @@ final class ChildPage {
     void freeLeaves(LeafStore leaves) {
         for (int index = 0; index < slots.length; index++) {
             if (slot(index, leaves) instanceof PackedLeaf leaf) {
-                // The slot stays occupied, because the leaves that move meanwhile must still be found.
+                // The slot stays occupied, because the leaves that this loop moves must still be found.
                 slots[index] = entry(hash(slots[index]), OBJECT);
                 leaves.free(leaf);
             }

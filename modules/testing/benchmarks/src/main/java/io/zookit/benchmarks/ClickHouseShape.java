@@ -16,7 +16,7 @@ final class ClickHouseShape implements TreeShape {
     private static final String SHARD = "/shard-01";
     private static final int PART_NAME_BYTES = 22;
 
-    /** The znodes of each table. In a path, {@code @} stands for a number that depends on the table. */
+    /** The znodes of each table. In a path, {@code @} is replaced by a number that depends on the table. */
     private final List<Entry> entries = new ArrayList<>();
 
     private final String largeDirectory = table(0) + SHARD + "/async_blocks/";

@@ -258,7 +258,7 @@ public final class ClientConnection implements Caller, CommandClient {
                 && (held == null || held.heapBytes() == 0);
     }
 
-    /** Returns the cxid for a write in an ensemble. It tells all members whether to retain the outcome. */
+    /** Returns the cxid for a write in an ensemble. It determines whether members retain the outcome. */
     public int cxid(int xid) {
         return relay == null ? xid : RelayConnect.cxid(xid);
     }

@@ -164,7 +164,7 @@ public final class ReplyStage {
         }
     }
 
-    /** Like {@link #disconnect}, but tells a relay the reason, and whether to try another member (LEAVE) or not (CLOSE). */
+    /** Like {@link #disconnect}, but sends a relay the reason, and whether to try another member (LEAVE) or not (CLOSE). */
     public void refuse(ClientConnection connection, RelayNotice.Kind kind, String reason) {
         lastNotice(connection, kind, reason);
         disconnect(connection);

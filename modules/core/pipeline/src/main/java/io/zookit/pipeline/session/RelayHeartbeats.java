@@ -13,12 +13,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Sends heartbeats to relays, and asks them to leave before this member drains or stops.
+ * Sends heartbeats to relays, and LEAVE before this member drains or stops.
  *
  * <p>Used only by the state thread, unless a method states otherwise.
  */
 public final class RelayHeartbeats implements TimedTask {
-    /** The time that a relay has to receive its outstanding responses after it was asked to leave. */
+    /** The time that a relay has to receive its outstanding responses after LEAVE. */
     public static final int LEAVE_MILLIS = 1_000;
 
     private static final int INTERVAL_MILLIS_MIN = 50;
@@ -60,7 +60,7 @@ public final class RelayHeartbeats implements TimedTask {
         }
     }
 
-    /** Closes a connection. A relay that can move is asked to leave first. */
+    /** Closes a connection. A relay that can move receives LEAVE first. */
     public void dismiss(ClientConnection connection) {
         if (!relays.contains(connection) || !connection.isMovable()) {
             replies.disconnect(connection);

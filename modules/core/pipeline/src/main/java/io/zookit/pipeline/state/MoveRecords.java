@@ -63,7 +63,7 @@ public final class MoveRecords {
 
     /**
      * Returns whether a move after a relay's cursor rules out the relay's conditional move. Its own earlier attempts do
-     * not. Those of another relay need not be told apart, because that relay must have started with an ordinary move.
+     * not. Those of another relay need not be distinguished, because that relay must have started with an ordinary move.
      */
     public static boolean supersedes(int otherToken, int conditionalToken) {
         return attempt(otherToken) == 0 || attempt(otherToken) >= attempt(conditionalToken);
