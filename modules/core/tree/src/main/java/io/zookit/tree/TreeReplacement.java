@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the transactions that make the non-ephemeral znodes of a tree equal to those of a target tree, for a
@@ -41,8 +40,12 @@ public final class TreeReplacement {
          * Like {@link #COMPARE}, but run after removing an existing znode with a different type or owner at that path.
          */
         COMPARE_AGAIN,
-        /** Process the children. */
-        ENTER,
+        /** Compare the children in the target. */
+        COMPARE_CHILDREN,
+        /** Delete the children that the target lacks. */
+        PRUNE_CHILDREN,
+        /** Delete all children. */
+        REMOVE_CHILDREN,
         /** Delete the znode and all its descendants. */
         REMOVE,
         /** Delete the znode, now that its children have been deleted. */
@@ -51,7 +54,12 @@ public final class TreeReplacement {
         COUNT
     }
 
-    private record Step(Kind kind, LinkedPath path) {}
+    /** An action. One that concerns children continues at a position in their {@link ChildTable}. */
+    private record Step(Kind kind, LinkedPath path, long position) {
+        Step(Kind kind, LinkedPath path) {
+            this(kind, path, 0);
+        }
+    }
 
     /**
      * Starts a pass over the tree.
@@ -73,7 +81,7 @@ public final class TreeReplacement {
      *
      * @param now the committed tree
      * @param pending the tree after all outstanding proposals
-     * @param looksMax the maximum number of steps, each of which handles one znode or one transaction
+     * @param looksMax the maximum number of steps, each of which handles one znode, page of children or transaction
      * @param room returns whether another transaction may be proposed
      * @param propose proposes a transaction immediately
      * @return whether work may remain
@@ -120,8 +128,10 @@ public final class TreeReplacement {
         LinkedPath linked = step.path();
         switch (step.kind()) {
             case COMPARE, COMPARE_AGAIN -> compare(linked, pending, step.kind() == Kind.COMPARE_AGAIN);
-            case ENTER -> enter(linked, now);
-            case REMOVE, REMOVE_EMPTY -> remove(linked, now, pending, step.kind() == Kind.REMOVE_EMPTY);
+            case COMPARE_CHILDREN -> visitPage(step, wanted, child -> steps.push(new Step(Kind.COMPARE, child)));
+            case PRUNE_CHILDREN -> visitPage(step, now, child -> removeUnlessWanted(child, now));
+            case REMOVE_CHILDREN -> visitPage(step, now, child -> steps.push(new Step(Kind.REMOVE, child)));
+            case REMOVE, REMOVE_EMPTY -> remove(linked, pending, step.kind() == Kind.REMOVE_EMPTY);
             case COUNT -> count(linked.toString(), pending);
         }
     }
@@ -144,10 +154,11 @@ public final class TreeReplacement {
         } else {
             change(path, want, is);
         }
+        steps.push(new Step(Kind.COUNT, linked));
         if (want.childCount() > 0 || (is != null && is.childCount() > 0)) {
-            steps.push(new Step(Kind.ENTER, linked));
-        } else {
-            steps.push(new Step(Kind.COUNT, linked));
+            // The steps form a stack, so deletions run before creations.
+            steps.push(new Step(Kind.COMPARE_CHILDREN, linked));
+            steps.push(new Step(Kind.PRUNE_CHILDREN, linked));
         }
     }
 
@@ -196,19 +207,20 @@ public final class TreeReplacement {
                                 other.dataOffset() + other.dataLength()));
     }
 
-    /** Schedules the children of a znode. The steps form a stack, so deletions, pushed last, run before creations. */
-    private void enter(LinkedPath linked, DataTree now) {
-        String path = linked.toString();
-        steps.push(new Step(Kind.COUNT, linked));
-        forEachChild(wanted.find(path), linked, child -> steps.push(new Step(Kind.COMPARE, child)));
-        forEachChild(now.find(path), linked, child -> removeUnlessWanted(child, now));
-    }
-
-    private static void forEachChild(@Nullable Znode node, LinkedPath path, Consumer<LinkedPath> action) {
+    /** Visits one page of children and schedules the next, because steps for all would take more heap than they do. */
+    private void visitPage(Step step, DataTree tree, Consumer<LinkedPath> action) {
+        Znode node = tree.find(step.path().toString());
         ChildTable children = node == null ? null : node.children();
-        if (children != null) {
-            children.forEach(child -> action.accept(path.child(child)));
+        if (children == null) {
+            return;
         }
+        ChildPage page = children.page(step.position());
+        // Deletions merge pages, so this one may start before the position. A second visit of a child does no harm.
+        long next = (step.position() | ((ChildTable.END >>> page.depth) - 1)) + 1;
+        if (next < ChildTable.END) {
+            steps.push(new Step(step.kind(), step.path(), next));
+        }
+        page.forEach(children.leaves, child -> action.accept(step.path().child(child)));
     }
 
     private void removeUnlessWanted(LinkedPath linked, DataTree now) {
@@ -221,7 +233,7 @@ public final class TreeReplacement {
         }
     }
 
-    private void remove(LinkedPath linked, DataTree now, PendingTree pending, boolean emptied) {
+    private void remove(LinkedPath linked, PendingTree pending, boolean emptied) {
         String path = linked.toString();
         PendingZnode is = pending.find(path);
         if (is == null) {
@@ -231,7 +243,7 @@ public final class TreeReplacement {
             ready.add(new Txn.Delete(OpCode.DELETE, path));
         } else if (!emptied) {
             steps.push(new Step(Kind.REMOVE_EMPTY, linked));
-            forEachChild(now.find(path), linked, child -> steps.push(new Step(Kind.REMOVE, child)));
+            steps.push(new Step(Kind.REMOVE_CHILDREN, linked));
         }
         // If the znode still has children after it was emptied, a client has just created another child. The next pass
         // then deletes the znode.

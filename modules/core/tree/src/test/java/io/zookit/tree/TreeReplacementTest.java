@@ -227,4 +227,18 @@ class TreeReplacementTest {
         server.tree.storeConfig(new byte[] {2}, 2, 2, TreeListener.NONE);
         assertEquals(0, server.become(wanted.tree));
     }
+
+    @Test
+    void onePassReplacesDirectoriesWhosePagesMergeMeanwhile() {
+        Server wanted = new Server();
+        Server server = new Server();
+        server.change(0, create("/gone", OpCode.CREATE, false));
+        for (int i = 0; i < 5_000; i++) {
+            server.change(0, create("/gone/" + i, OpCode.CREATE, false));
+            server.change(0, create("/" + i, OpCode.CREATE, false));
+            wanted.change(0, create("/" + 10 * i, OpCode.CREATE, false));
+        }
+        server.become(wanted.tree);
+        assertEquals(wanted.lasting(), server.lasting());
+    }
 }
