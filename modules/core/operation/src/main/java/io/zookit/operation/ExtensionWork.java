@@ -25,12 +25,12 @@ final class ExtensionWork {
 
     /**
      * Returns the limit for a read. It suffices to visit the whole tree once, because a client without the extension
-     * could read the same znodes with separate requests.
+     * could read the same znodes with separate requests. A visit lists a znode and looks it up at most three times.
      */
     static ExtensionWork forRead(DataTree tree) {
         ExtensionWork work = new ExtensionWork();
         long bytes = Math.min(tree.approximateDataBytes(), PATH_EXPANSION_MAX * tree.heapBytes(HeapLayout.COMPACT));
-        work.unitsLeft = Math.max(UNITS_MAX, 2 * (tree.nodeCount() + bytes / BYTES_PER_UNIT));
+        work.unitsLeft = Math.max(UNITS_MAX, 4 * (tree.nodeCount() + bytes / BYTES_PER_UNIT));
         return work;
     }
 

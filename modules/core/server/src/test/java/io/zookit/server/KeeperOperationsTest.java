@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
+import io.zookit.wire.JuteReader;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -235,6 +237,23 @@ class KeeperOperationsTest {
                 hex(-1, false, 0, 0, -1, false, -100, -100, -1, false, -2, -2),
                 client.parts(OpCode.MULTI, part(503, "/a/b", 100), part(502, large), part(501, "/none", -1)));
         assertTrue(exists("/a/b/c"));
+    }
+
+    @Test
+    void aLongFilteredListHasTheStatAndTheDataOfEachName() {
+        start();
+        List<?> creates = IntStream.range(0, 11_000)
+                .mapToObj(i -> part(1, create("/a/b/c/" + i, "" + i, Permissions.ALL)))
+                .toList();
+        client.parts(OpCode.MULTI, creates);
+        client.raw.create("/a/b/c/ephemeral", "", 1);
+        JuteReader reply =
+                client.call(506, "/a/b/c", false, PERSISTENT, true, true).reader();
+        List<String> names = reply.readStrings();
+        assertEquals(11_001, reply.readStat().numChildren());
+        assertEquals(11_000, reply.readInt());
+        names.forEach(name -> assertEquals(name.length(), reply.readStat().dataLength()));
+        assertEquals(names, reply.readStrings());
     }
 
     @Test

@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 
 /**
  * Lists the children of a znode, optionally only the persistent or only the ephemeral ones (opcode 500). Opcode 506 can
@@ -26,6 +27,9 @@ record FilteredList(String path, boolean watch, byte filter, boolean detailed, b
 
     private static final byte ALL = 0;
     private static final byte EPHEMERAL = 2;
+
+    /** Further children are looked up again, because a view can take more heap than its znode. */
+    private static final int RETAINED_VIEWS_MAX = 10_000;
 
     static FilteredList names(RequestReader request) {
         return new FilteredList(request.readString(), request.readBoolean(), request.readByte(), false, false, false);
@@ -55,34 +59,43 @@ record FilteredList(String path, boolean watch, byte filter, boolean detailed, b
         }
         List<String> names = parent.childNames();
         List<ZnodeView> children = new ArrayList<>();
+        IntFunction<ZnodeView> childAt = index -> index < children.size()
+                ? children.get(index)
+                : Objects.requireNonNull(tree.find(ZnodePath.child(path, names.get(index))));
         BitSet selected = new BitSet();
         selected.set(0, names.size());
         if (filter != ALL || withStat || withData) {
             for (int i = 0; i < names.size(); i++) {
-                ZnodeView child = Objects.requireNonNull(tree.find(ZnodePath.child(path, names.get(i))));
+                ZnodeView child = childAt.apply(i);
                 if (!child.allows(Permissions.READ)) {
                     return ErrorCode.NO_AUTH;
                 }
                 if (filter != ALL && (filter == EPHEMERAL) != (child.stat().ephemeralOwner() != 0)) {
                     selected.clear(i);
-                } else if (withStat || withData) {
+                }
+                if (i < RETAINED_VIEWS_MAX) {
                     children.add(child);
                 }
             }
         }
-        response.writeInt(selected.cardinality());
-        selected.stream().forEach(index -> response.writeString(names.get(index)));
+        writeVector(selected, response, i -> response.writeString(names.get(i)));
         response.writeStat(parent.stat());
         if (detailed) {
-            writeVector(withStat ? children : List.of(), response, child -> response.writeStat(child.stat()));
-            writeVector(withData ? children : List.of(), response, child -> response.writeBuffer(child.data()));
+            writeVector(
+                    withStat ? selected : new BitSet(),
+                    response,
+                    i -> response.writeStat(childAt.apply(i).stat()));
+            writeVector(
+                    withData ? selected : new BitSet(),
+                    response,
+                    i -> response.writeBuffer(childAt.apply(i).data()));
         }
         return watch ? tree.watchChildren(path) : ErrorCode.OK;
     }
 
-    private static void writeVector(List<ZnodeView> children, ResponseWriter response, Consumer<ZnodeView> element) {
-        response.writeInt(children.size());
-        children.forEach(element);
+    private static void writeVector(BitSet indexes, ResponseWriter response, IntConsumer element) {
+        response.writeInt(indexes.cardinality());
+        indexes.stream().forEach(element);
     }
 
     @Override
