@@ -32,11 +32,17 @@ public final class DataLimit {
     /** The heap for a session without its connection: its entries in the session table, the expiry queue and the leader's table of owners. */
     private static final int SESSION_BYTES = 512;
 
+    /** The heap that a packed leaf gains with its first child, and keeps after that child is deleted. */
+    private static final int NEW_PARENT_BYTES = 100;
+
     private static final int RESERVE_DIVISOR = 16;
 
     private final LimitListener listener;
     private Budget[] budgets = {};
     private ErrorCode error = CapacityError.DEFAULT;
+
+    /** The number of leaves that have become parents since the data was last within the limit plus the reserve. */
+    private long newParents;
 
     /**
      * The limit of one server.
@@ -113,6 +119,7 @@ public final class DataLimit {
             return txn;
         }
         pending.addTentatively(header, txn);
+        boolean isAboveReserve = false;
         for (Budget budget : budgets) {
             long total = pending.tentativeHeapBytes(budget.layout) + (long) sessions * SESSION_BYTES;
             if (total > budget.bytes && !isExempt(pending, budget, total)) {
@@ -124,7 +131,11 @@ public final class DataLimit {
                                 + "; refused. Delete znodes, or increase the heap of every voter");
                 return rejection(txn);
             }
+            isAboveReserve |= total - budget.bytes > budget.reserveBytes();
         }
+        newParents = isAboveReserve
+                ? newParents + pending.tentativeGrowth(HeapLayout.COMPACT).newParents()
+                : 0;
         return txn;
     }
 
@@ -132,14 +143,15 @@ public final class DataLimit {
         return txn instanceof Txn.SetData || txn instanceof Txn.Create || txn instanceof Txn.SetAcl;
     }
 
-    private static boolean isExempt(PendingTree pending, Budget budget, long total) {
+    private boolean isExempt(PendingTree pending, Budget budget, long total) {
         PendingTree.Growth growth = pending.tentativeGrowth(budget.layout);
         if (growth.persistentBytes() > 0) {
             return false;
         }
+        long parentBytes = growth.newParents() == 0 ? 0 : newParents * NEW_PARENT_BYTES;
         return growth.totalBytes() <= 0
                 || total - budget.bytes <= budget.reserveBytes()
-                || pending.tentativeTransientHeapBytes(budget.layout) <= budget.reserveBytes();
+                || pending.tentativeTransientHeapBytes(budget.layout) + parentBytes <= budget.reserveBytes();
     }
 
     /**

@@ -151,4 +151,22 @@ class DataLimitTest {
         assertEquals(8, fill(i -> create("/n" + i, 600_000)));
         assertEquals(LIMIT, limit.headroomBytes(tree, 1), 10_000);
     }
+
+    @Test
+    void aLeafWhoseDataGrowsAndShrinksCountsAsGrowth() {
+        fill(i -> create("/n" + i, 20));
+        limit.budgets(List.of(new Budget(LIMIT / 2, HeapLayout.COMPACT)));
+        assertTrue(write(new Txn.Multi(List.of(set("/n1", 500), set("/n1", 20)))));
+        assertFalse(write(new Txn.Multi(List.of(set("/n1", 600), set("/n1", 30), set("/n1", 20)))));
+    }
+
+    @Test
+    void releasedLocksBelowEveryLeafAddABoundedAmount() {
+        int leaves = fill(i -> create("/n" + i, 20));
+        for (int i = 0; i < leaves && write(ephemeral("/n" + i + "/lock", Acl.OPEN_UNSAFE)); i++) {
+            assertTrue(write(delete("/n" + i + "/lock")));
+        }
+        assertEquals(LIMIT + 2 * RESERVE, used(), RESERVE / 2.0);
+        assertTrue(write(ephemeral("/n0/lock", Acl.OPEN_UNSAFE)), "a lock that was used before still works");
+    }
 }

@@ -264,22 +264,25 @@ public final class PendingTree {
      * The predicted change in heap that one transaction causes. Both values may be negative.
      *
      * @param persistentBytes the part that is not due to ephemeral or container znodes
+     * @param newParents the number of packed leaves that get their first child
      */
-    public record Growth(long totalBytes, long persistentBytes) {}
+    public record Growth(long totalBytes, long persistentBytes, int newParents) {}
 
     /** Returns the growth due to the tentative transaction, which must exist. */
     public Growth tentativeGrowth(HeapLayout layout) {
         Check.state(tentative != null, "no transaction was added tentatively");
         long total = 0;
         long persistent = 0;
+        int newParents = 0;
         ProposedChange change = changes.newest();
         for (int left = appliedChanges + changes.size() - tentativeMark; left > 0 && change != null; left--) {
             long bytes = change.growth == null ? 0 : change.growth.bytes(layout);
             total += bytes;
             persistent += change.isPersistentGrowth ? bytes : 0;
+            newParents += change.isNewParent ? 1 : 0;
             change = change.previous;
         }
-        return new Growth(total, persistent);
+        return new Growth(total, persistent, newParents);
     }
 
     private void rollBackTentative() {
@@ -393,6 +396,7 @@ public final class PendingTree {
         HeapUsage added = HeapGrowth.of(path, before, now, tree.znodes().acls);
         if (added != null) {
             change.growth = added;
+            change.isNewParent = before != null && now.childCount() > 0 && ChangedZnode.isPacked(before);
             change.isPersistentGrowth =
                     !ZnodeStore.isTransient(now) && (before == null || before.childCount() == now.childCount());
         }
