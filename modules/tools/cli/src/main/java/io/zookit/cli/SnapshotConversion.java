@@ -97,6 +97,8 @@ record SnapshotConversion(Main tools, DataLocation place, String format, PrintWr
         if (original.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(original));
         }
+        // Closing the storage restores the owner too, but an interrupted command does not get there.
+        FileOwner.of(original).ifPresent(owner -> owner.take(copy));
         Files.move(copy, original, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         DirectorySync.force(original.resolveSibling(""), unsupported -> {});
     }
