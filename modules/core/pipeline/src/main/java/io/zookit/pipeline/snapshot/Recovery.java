@@ -248,7 +248,8 @@ public final class Recovery {
                 throw refusal("the snapshot of " + Zxid.text(each.zxid)
                         + " is corrupt, and the log after " + Zxid.text(previous)
                         + " skips that transaction. Restore the snapshot; in an ensemble, move this directory away and restart"
-                        + " to resynchronize from the leader");
+                        + " to resynchronize from the leader. If the leader has just sent this snapshot, move the"
+                        + " leadership to another member first");
             }
         }
     }
