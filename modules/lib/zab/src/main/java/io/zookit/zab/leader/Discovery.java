@@ -131,7 +131,7 @@ final class Discovery {
     }
 
     private void admit(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer) {
-        learners.introduce(learner, info, observer);
+        learners.introduce(learner, acceptedEpoch, info, observer);
         long serverId = learner.serverId();
         publisher.introduced(learner);
         election.observes(serverId, observer);

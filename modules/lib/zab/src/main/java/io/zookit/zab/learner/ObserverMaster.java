@@ -122,7 +122,7 @@ final class ObserverMaster implements BroadcastState {
     private void introduced(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.ObserverInfo hello
                 && hello.info().protocolVersion() >= LearnerInfo.PROTOCOL_VERSION) {
-            observers.introduce(observer, hello.info(), true);
+            observers.introduce(observer, hello.acceptedEpoch(), hello.info(), true);
             sendEpoch(observer);
         } else {
             observers.drop(observer, "this server does not lead, and serves only observers");

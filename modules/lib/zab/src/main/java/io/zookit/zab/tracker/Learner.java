@@ -48,6 +48,7 @@ public final class Learner {
     private boolean leaderInfoSent;
     private boolean throttled;
     private boolean needsSnapshot;
+    private long formerEpoch;
     private long lastZxid;
     private int currentEpoch;
     private long streamedThrough;
@@ -140,11 +141,17 @@ public final class Learner {
         receivedMillis = millis;
     }
 
-    void introduce(long serverId, boolean observer, LearnerInfo info, boolean supportsSupervision) {
+    /** Returns whether the learner has no data and had accepted no epoch, so that it stores nothing that it has acknowledged. */
+    boolean isNew() {
+        return formerEpoch == 0 && lastZxid == 0;
+    }
+
+    void introduce(long serverId, long acceptedEpoch, boolean observer, LearnerInfo info, boolean supportsSupervision) {
         this.supportsSessionFencing = info.supportsSessionFencing();
         this.supportsBlockTransfer = info.supportsBlockTransfer();
         this.supportsSupervision = supportsSupervision;
         this.serverId = serverId;
+        this.formerEpoch = acceptedEpoch;
         this.observer = observer;
         this.step = Step.DISCOVERY;
     }

@@ -164,14 +164,14 @@ public final class Learners {
      * Records a learner's first message, and drops the earlier links of the same server. That server has abandoned
      * those links, even if they still appear open. A learner without a server id is assigned a negative id.
      */
-    public void introduce(Learner learner, LearnerInfo info, boolean observer) {
+    public void introduce(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer) {
         long serverId = info.serverId() < 0 ? anonymousIds-- : info.serverId();
         for (Learner other : copy()) {
             if (other.serverId() == serverId) {
                 drop(other, "the same server has reconnected");
             }
         }
-        learner.introduce(serverId, observer, info, settings.supervises() && info.supportsSupervision());
+        learner.introduce(serverId, acceptedEpoch, observer, info, settings.supervises() && info.supportsSupervision());
     }
 
     public void dropSilent() {

@@ -76,6 +76,10 @@ public final class Synchronization {
             }
         }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
+        if (snapshot && learner.isNew() && broadcast.hasBegun()) {
+            // A recent stored snapshot saves the wait for a new one.
+            plan = SyncPlan.snapshot(Math.min(1, plan.fromZxid()), log.history().upTo(committed), logMax);
+        }
         if (learner.isObserver() && isAtLimit(snapshot)) {
             learner.throttle();
             return;
