@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ final class MapdbStorage extends StorageOnDisk {
     private final LogOptions options;
     private final @Nullable SnapshotFormat format;
     private final ServerClock clock;
+    private final ThreadFactory threads;
     private final SplittableRandom random;
     private final Function<Path, SpareSegments> spares;
     private @Nullable SpareSegments source;
@@ -42,6 +44,7 @@ final class MapdbStorage extends StorageOnDisk {
      * @param logDirectory the parent of the log directory
      * @param format the format of new snapshots, or null to keep the directory's
      * @param seed the seed for segment salts
+     * @param threads creates the threads that sync a leader's snapshot
      * @param spares creates the source of segment files for a directory; this storage closes the source
      */
     MapdbStorage(
@@ -52,6 +55,7 @@ final class MapdbStorage extends StorageOnDisk {
             @Nullable SnapshotFormat format,
             ServerClock clock,
             long seed,
+            ThreadFactory threads,
             Function<Path, SpareSegments> spares) {
         super(new StorageDirectories(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY)));
         this.disk = disk;
@@ -59,6 +63,7 @@ final class MapdbStorage extends StorageOnDisk {
         this.options = options;
         this.format = format;
         this.clock = clock;
+        this.threads = threads;
         this.random = new SplittableRandom(seed);
         this.spares = spares;
     }
@@ -104,7 +109,7 @@ final class MapdbStorage extends StorageOnDisk {
         // A corrupt value must fail the startup rather than every snapshot.
         SnapshotFormat.stored(values);
         SnapshotFiles snapshots = new SnapshotFiles(
-                disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid());
+                disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid(), threads);
         SnapshotGap gap = new SnapshotGap(snapshots, values);
         SpareSegments opened = directories.closing(spares.apply(directories.log()));
         source = opened;

@@ -69,6 +69,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 snapshotFormat(settings),
                 context.clock(),
                 context.random().nextLong(),
+                context.threads("snapshot-sync"),
                 directory -> new BackgroundSpareSegments(
                         disk, context.clock(), directory, segmentBytes, context.threads("log-prefill")));
     }

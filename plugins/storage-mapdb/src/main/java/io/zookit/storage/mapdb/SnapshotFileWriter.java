@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +37,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
     /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 1L << 20;
 
-    /** The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state. */
-    private static final long FORCE_BYTES_AHEAD_OF_LOG = 16L << 20;
+    /** The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state.
+     * These fsyncs run in the background, so that the transfer continues. */
+    private static final long FORCE_BYTES_AHEAD_OF_LOG = 8L << 20;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -45,6 +47,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final long zxid;
     private final Runnable closed;
     private final DiskVolume volume;
+    private final BackgroundSync background;
     private final SnapshotFormat format;
     private final LongSupplier loggedZxid;
     private final CRC32C crc = new CRC32C();
@@ -77,7 +80,13 @@ final class SnapshotFileWriter implements SnapshotWriter {
      * @param closed runs once when the writer is closed
      */
     SnapshotFileWriter(
-            DiskCalls disk, Path target, long zxid, SnapshotFormat format, LongSupplier loggedZxid, Runnable closed) {
+            DiskCalls disk,
+            Path target,
+            long zxid,
+            SnapshotFormat format,
+            LongSupplier loggedZxid,
+            ThreadFactory threads,
+            Runnable closed) {
         this.disk = disk;
         this.directory = java.util.Objects.requireNonNull(target.getParent());
         this.target = target;
@@ -85,6 +94,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         this.closed = closed;
         Path unfinished = UnfinishedFiles.of(target);
         this.volume = DiskVolume.open(disk, unfinished, DiskCalls.Access.CREATE);
+        this.background = new BackgroundSync(volume::sync, threads);
         this.format = format;
         this.loggedZxid = loggedZxid;
         if (!acceptsBlocks()) {
@@ -273,14 +283,22 @@ final class SnapshotFileWriter implements SnapshotWriter {
             pages.put(block, rest);
         }
         unforcedBytes += block.limit() + rest.remaining();
-        if (unforcedBytes
-                >= (pages != null && zxid > loggedZxid.getAsLong() ? FORCE_BYTES_AHEAD_OF_LOG : FORCE_BYTES)) {
-            unforcedBytes = 0;
-            volume.sync();
-        }
+        syncIfDue();
         sequence++;
         Check.state(sequence > 0, "a snapshot must have fewer than 2^31 blocks");
         beginBlock();
+    }
+
+    private void syncIfDue() {
+        boolean isAheadOfLog = pages != null && zxid > loggedZxid.getAsLong();
+        if (unforcedBytes >= (isAheadOfLog ? FORCE_BYTES_AHEAD_OF_LOG : FORCE_BYTES)) {
+            unforcedBytes = 0;
+            if (isAheadOfLog) {
+                background.start();
+            } else {
+                volume.sync();
+            }
+        }
     }
 
     @Override
@@ -291,6 +309,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         block.putLong(sessions).putLong(nodes).putInt(sequence).putInt((int) crcOfCrcs.getValue());
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);
         endBlock(SnapshotLayout.FOOTER);
+        background.await();
         try {
             // Writes the remaining data and the table header, then syncs.
             finish.run();
@@ -313,6 +332,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
             return;
         }
         isClosed = true;
+        background.abandon();
         try {
             volume.close();
             if (!ended) {

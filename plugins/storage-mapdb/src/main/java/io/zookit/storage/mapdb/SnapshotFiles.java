@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -19,13 +20,20 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private final Path directory;
     private final Supplier<SnapshotFormat> format;
     private final LongSupplier loggedZxid;
+    private final ThreadFactory threads;
 
     SnapshotFiles(DiskCalls disk, Path directory) {
-        this(disk, directory, () -> SnapshotFormat.RECORDS, () -> 0);
+        this(disk, directory, () -> SnapshotFormat.RECORDS, () -> 0, Thread::new);
     }
 
     /** @param format selects the format at the start of each new snapshot */
-    SnapshotFiles(DiskCalls disk, Path directory, Supplier<SnapshotFormat> format, LongSupplier loggedZxid) {
+    SnapshotFiles(
+            DiskCalls disk,
+            Path directory,
+            Supplier<SnapshotFormat> format,
+            LongSupplier loggedZxid,
+            ThreadFactory threads) {
+        this.threads = threads;
         this.format = format;
         this.loggedZxid = loggedZxid;
         this.disk = disk;
@@ -50,7 +58,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
-        return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), loggedZxid, whenOver);
+        return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), loggedZxid, threads, whenOver);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.SimulatedDiskFixture;
 import io.zookit.tck.SnapshotStoreContract;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.mapdb.Serializer;
@@ -37,7 +39,7 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
     private final SimulatedDisk disk = new SimulatedDisk();
     private long loggedZxid;
     private final SnapshotStore store =
-            new SnapshotFiles(disk, FILE.getParent(), () -> SnapshotFormat.BLOCKS, () -> loggedZxid);
+            new SnapshotFiles(disk, FILE.getParent(), () -> SnapshotFormat.BLOCKS, () -> loggedZxid, Thread::new);
 
     BlockSnapshotTest() {
         Storages.openOn(disk).close();
@@ -98,6 +100,38 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
         loggedZxid = 5;
         write(blocks);
         assertEquals(before + 6, disk.forces());
+    }
+
+    @Test
+    void aFailedBackgroundSyncFailsTheSnapshot() {
+        List<ByteBuffer> blocks = Collections.nCopies(17, ByteBuffer.allocate(1 << 20));
+        for (int failing : new int[] {1, 2}) {
+            AtomicInteger syncs = new AtomicInteger();
+            SnapshotStore flaky = new SnapshotFiles(
+                    disk,
+                    FILE.getParent(),
+                    () -> SnapshotFormat.BLOCKS,
+                    () -> 0,
+                    sync -> new Thread(() -> {
+                        // Only this call fails, as on Linux, where the next fsync succeeds without the lost data.
+                        synchronized (disk) {
+                            if (syncs.incrementAndGet() == failing) {
+                                disk.failFrom(0);
+                            }
+                            sync.run();
+                            disk.heal();
+                        }
+                    }));
+            try (SnapshotWriter writer = flaky.write(5)) {
+                assertThrows(StorageException.class, () -> {
+                    blocks.forEach(writer::block);
+                    writer.end(7L);
+                });
+            }
+            assertEquals(List.of(), store.zxids());
+        }
+        write(blocks);
+        assertEquals(blocks, read(true));
     }
 
     @Test

@@ -37,6 +37,7 @@ final class Storages {
                 format,
                 ServerClock.system(),
                 42,
+                Thread::new,
                 directory -> new InlineSpares(disk, directory, options.segmentBytes()));
     }
 
@@ -58,6 +59,7 @@ final class Storages {
                 null,
                 ServerClock.system(),
                 1,
+                Thread::new,
                 place -> new BackgroundSpareSegments(disk, ServerClock.system(), place, segmentBytes, Thread::new));
     }
 
