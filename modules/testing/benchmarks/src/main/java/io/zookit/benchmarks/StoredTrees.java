@@ -17,6 +17,8 @@ final class StoredTrees {
     /** A larger snapshot is not read in advance, because the heap would evict it from the page cache anyway. */
     private static final long CACHED_BYTES_MAX = 10L << 30;
 
+    private static final int CACHING_PASSES = 3;
+
     private final Path directory;
     private final TreeLoad tree;
     private final PrintStream progress;
@@ -51,8 +53,12 @@ final class StoredTrees {
                 return;
             }
             ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
-            while (file.read(buffer) >= 0) {
-                buffer.clear();
+            // Pages that were read only once are the first that the kernel evicts.
+            for (int pass = 0; pass < CACHING_PASSES; pass++) {
+                file.position(0);
+                while (file.read(buffer) >= 0) {
+                    buffer.clear();
+                }
             }
         }
     }
