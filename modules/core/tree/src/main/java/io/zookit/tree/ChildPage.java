@@ -145,9 +145,25 @@ final class ChildPage {
         return index;
     }
 
-    /** Returns whether one more child fits. The maximum load factor is three quarters. */
+    /** Returns whether one more child fits. */
     boolean hasRoom() {
-        return size < slots() - (slots() >>> 2) - (slots() == FIRST_SLOTS ? 1 : 0);
+        return size < capacity(slots());
+    }
+
+    /** The maximum load factor is three quarters. */
+    private static int capacity(int slotCount) {
+        return (slotCount >>> 1) + (slotCount >>> 2);
+    }
+
+    /** Enlarges a small page at once for a number of further children. */
+    void reserve(int count, HeapUsage usage) {
+        int slotCount = slots();
+        while (slotCount < SLOTS_MAX && capacity(slotCount) < size + count) {
+            slotCount *= 2;
+        }
+        if (slotCount > slots()) {
+            resize(slotCount, usage);
+        }
     }
 
     /** Returns whether the page is large enough to be split. */
@@ -163,6 +179,11 @@ final class ChildPage {
     /** Adds a child. The child must be absent and the page must have a free slot. */
     void add(Znode child, int hash, HeapUsage usage) {
         place(entry(hash, child), admit(child, usage));
+    }
+
+    /** Adds a packed leaf by its address, like {@link #add}. */
+    void addLeaf(long address, int hash) {
+        place(entry(hash, address), null);
     }
 
     /** Replaces a child with another representation of the same znode. */

@@ -25,6 +25,9 @@ final class ChildTable {
      */
     private static final int DEPTH_MAX = 22;
 
+    /** The smallest batch of children that gets a page of its own; see {@link #reserve}. */
+    private static final int BATCH_CHILDREN_MIN = 64;
+
     /**
      * The pages, indexed by the {@link #depth} leading bits of a hash. A page of smaller depth occupies several
      * adjacent entries.
@@ -144,6 +147,31 @@ final class ChildTable {
 
     /** Adds a child, given the hash of its name. No child with that name may exist. */
     void add(Znode child, int hash, HeapUsage usage) {
+        admit(hash, child.nameLength(), usage).add(child, hash, usage);
+    }
+
+    /**
+     * Prepares for a batch of children from a snapshot, given their hashes. A batch comes from one page, in slot order.
+     * Added to a smaller page or to the children of another page, it would cause long probe sequences. The array of pages
+     * never grows here, so no choice of names makes a loaded table much larger than the one that was stored.
+     */
+    void reserve(int[] hashes, HeapUsage usage) {
+        int first = hashes[0];
+        if (hashes.length >= BATCH_CHILDREN_MIN) {
+            int differences = 0;
+            for (int hash : hashes) {
+                differences |= hash ^ first;
+            }
+            int sharedBits = Integer.numberOfLeadingZeros(differences) - (Integer.SIZE - NameHash.BITS);
+            while (page(first).depth < Math.min(depth, sharedBits)) {
+                split(first, page(first), usage);
+            }
+        }
+        page(first).reserve(hashes.length, usage);
+    }
+
+    /** Counts a new child, and returns the page to which the caller must add it. */
+    ChildPage admit(int hash, int nameLength, HeapUsage usage) {
         ChildPage page = page(hash);
         while (!page.hasRoom()) {
             if (page.isLarge() && page.depth < DEPTH_MAX) {
@@ -153,9 +181,9 @@ final class ChildTable {
                 page.grow(usage);
             }
         }
-        page.add(child, hash, usage);
         size++;
-        nameBytes += child.nameLength();
+        nameBytes += nameLength;
+        return page;
     }
 
     /** Removes a child, given the hash of its name. The child must be present. */

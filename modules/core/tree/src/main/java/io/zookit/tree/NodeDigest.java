@@ -106,7 +106,13 @@ final class NodeDigest {
             }
             System.arraycopy(text, 0, text, end, prefixLength);
             System.arraycopy(records, at + LeafRecord.HEADER_BYTES, text, end + prefixLength, length);
-            end = statInto(end + prefixLength + length, LeafRecord.stat(records, at));
+            end = statInto(
+                    end + prefixLength + length,
+                    LeafRecord.czxid(records, at),
+                    LeafRecord.mzxid(records, at),
+                    LeafRecord.ctime(records, at),
+                    LeafRecord.mtime(records, at),
+                    LeafRecord.version(records, at));
             INT.set(text, end, Integer.reverseBytes(stored) ^ CRC_RESET);
             end += Integer.BYTES;
         }
@@ -116,16 +122,26 @@ final class NodeDigest {
 
     /** Writes a stat at an offset of {@link #text}, and returns the offset after it. */
     private int statInto(int end, PersistedStat stat) {
+        statInto(end, stat.czxid(), stat.mzxid(), stat.ctime(), stat.mtime(), stat.version());
+        LONG.set(text, end + PZXID, stat.pzxid());
+        INT.set(text, end + CVERSION, stat.cversion());
+        INT.set(text, end + AVERSION, stat.aversion());
+        LONG.set(text, end + OWNER, stat.ephemeralOwner());
+        return end + STAT_BYTES;
+    }
+
+    /** The same for a leaf, whose other fields are those of a new persistent znode. */
+    private int statInto(int end, long czxid, long mzxid, long ctime, long mtime, int version) {
         byte[] bytes = text;
-        LONG.set(bytes, end, stat.czxid());
-        LONG.set(bytes, end + MZXID, stat.mzxid());
-        LONG.set(bytes, end + PZXID, stat.pzxid());
-        LONG.set(bytes, end + CTIME, stat.ctime());
-        LONG.set(bytes, end + MTIME, stat.mtime());
-        INT.set(bytes, end + VERSION, stat.version());
-        INT.set(bytes, end + CVERSION, stat.cversion());
-        INT.set(bytes, end + AVERSION, stat.aversion());
-        LONG.set(bytes, end + OWNER, stat.ephemeralOwner());
+        LONG.set(bytes, end, czxid);
+        LONG.set(bytes, end + MZXID, mzxid);
+        LONG.set(bytes, end + PZXID, czxid);
+        LONG.set(bytes, end + CTIME, ctime);
+        LONG.set(bytes, end + MTIME, mtime);
+        INT.set(bytes, end + VERSION, version);
+        INT.set(bytes, end + CVERSION, 0);
+        INT.set(bytes, end + AVERSION, 0);
+        LONG.set(bytes, end + OWNER, 0L);
         return end + STAT_BYTES;
     }
 

@@ -61,25 +61,25 @@ final class PackedLeaf extends Znode {
     static PackedLeaf create(
             ChildTable table, String path, byte @Nullable [] data, AclTable.SharedAcl acl, PersistedStat stat) {
         int nameStart = path.lastIndexOf('/') + 1;
-        PackedLeaf leaf = allocate(table, acl, path.length() - nameStart + (data == null ? 0 : data.length));
+        long address = allocate(table, acl, path.length() - nameStart + (data == null ? 0 : data.length));
+        PackedLeaf leaf = new PackedLeaf(table.leaves, address, table.leaves.page(address), acl);
         LeafRecord.write(leaf.page, leaf.at, path, nameStart, data, stat);
         return leaf;
     }
 
-    /** Stores a copy of the record at an offset. The caller adds it to the table. */
-    static PackedLeaf copy(ChildTable table, byte[] records, int offset, AclTable.SharedAcl acl) {
-        int length = LeafRecord.length(records, offset);
-        PackedLeaf leaf = allocate(table, acl, length - LeafRecord.HEADER_BYTES);
-        System.arraycopy(records, offset, leaf.page, leaf.at, length);
-        return leaf;
+    /** Stores a copy of a record, and returns its address. The caller adds it to the table. */
+    static long copy(ChildTable table, byte[] records, int offset, int length, AclTable.SharedAcl acl) {
+        long address = allocate(table, acl, length - LeafRecord.HEADER_BYTES);
+        System.arraycopy(records, offset, table.leaves.page(address), LeafStore.offset(address) + PREFIX_BYTES, length);
+        return address;
     }
 
-    private static PackedLeaf allocate(ChildTable table, AclTable.SharedAcl acl, int contentBytes) {
+    private static long allocate(ChildTable table, AclTable.SharedAcl acl, int contentBytes) {
         long address = table.leaves.allocate(contentBytes);
         byte[] page = table.leaves.page(address);
         INT.set(page, LeafStore.offset(address), table.id() << WALK_MARK_BITS);
         CHAR.set(page, LeafStore.offset(address) + Integer.BYTES, (char) acl.id);
-        return new PackedLeaf(table.leaves, address, page, acl);
+        return address;
     }
 
     /** Replaces the data if the leaf then needs a cell of the same size. Returns whether it does. */

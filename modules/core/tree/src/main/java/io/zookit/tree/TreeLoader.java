@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeLoader implements BlockContent {
     private final DataTree tree;
     private final ZnodeStore znodes;
+    private final DirectoryCursor directories;
 
     /** Used only by the thread that prepares. */
     private final NodeDigest digests = new NodeDigest();
@@ -27,6 +28,7 @@ public final class TreeLoader implements BlockContent {
     TreeLoader(DataTree tree, ZnodeStore znodes) {
         this.tree = tree;
         this.znodes = znodes;
+        this.directories = new DirectoryCursor(znodes);
     }
 
     /** Adopts the salt of a snapshot, so that its siblings fill one child page after another. */
@@ -35,11 +37,6 @@ public final class TreeLoader implements BlockContent {
         if (salt != 0 && znodes.root() == null) {
             znodes.names.salt(salt);
         }
-    }
-
-    @Override
-    public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        load(path, data, acl, stat);
     }
 
     @Override
@@ -53,11 +50,12 @@ public final class TreeLoader implements BlockContent {
      * @param path the full path; the root is {@code /} or, in old snapshots, the empty string
      * @param data the data from position to limit, which is copied; {@code null} for null data
      */
-    public void load(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+    @Override
+    public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         prepare(path, data, acl, stat).run();
     }
 
-    /** Copies the arguments of {@link #load}, computes the digest, and returns the task that loads the znode. */
+    /** Copies the arguments of {@link #node}, computes the digest, and returns the task that loads the znode. */
     public Runnable prepare(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         byte[] copy = copy(data);
         List<Acl> list = List.copyOf(acl);
@@ -86,20 +84,24 @@ public final class TreeLoader implements BlockContent {
     private void add(String path, byte @Nullable [] data, List<Acl> acl, PersistedStat stat, int digest) {
         int slash = path.lastIndexOf('/');
         boolean isRoot = path.equals(ZnodePath.ROOT);
-        ZnodeObject parent = isRoot || slash < 0 ? null : znodes.directoryToChange(path, Math.max(slash, 1));
-        if (!isRoot && (parent == null || slash + 1 == path.length())) {
+        ChildTable siblings = isRoot || slash < 0 ? null : directories.children(path, slash);
+        int end = path.length();
+        if (!isRoot && (siblings == null || slash + 1 == end)) {
             throw broken(path, stat.czxid(), "comes without its parent");
         }
-        if ((parent == null ? znodes.root() : znodes.child(parent, path, slash + 1, path.length())) != null) {
+        Znode existing = siblings == null
+                ? znodes.root()
+                : siblings.find(path, slash + 1, end, znodes.names.of(path, slash + 1, end));
+        if (existing != null) {
             throw broken(path, stat.czxid(), "is there twice");
         }
-        znodes.add(parent, path, data, acl, stat, digest);
+        znodes.addTo(siblings, path, data, acl, stat, digest);
     }
 
     private void add(Leaves leaves) {
-        String path = leaves.parent().isEmpty() ? ZnodePath.ROOT : leaves.parent();
-        Znode parent = znodes.find(path, path.length());
-        if (parent == null || !znodes.addLeaves(parent, path, leaves)) {
+        ChildTable siblings =
+                directories.children(leaves.parent(), leaves.parent().length());
+        if (siblings == null || !znodes.addLeaves(siblings, leaves)) {
             BlockContent singly = (leaf, data, acl, stat) -> add(leaf, copy(data), acl, stat, 0);
             singly.leaves(leaves);
         }

@@ -252,13 +252,23 @@ final class ZnodeStore {
             List<Acl> acl,
             PersistedStat stat,
             int knownDigest) {
-        int slash = path.lastIndexOf('/');
-        ChildTable siblings = parent == null ? null : childTable(parent, path, slash);
+        ChildTable siblings = parent == null ? null : childTable(parent, path, path.lastIndexOf('/'));
+        return addTo(siblings, path, data, acl, stat, knownDigest);
+    }
+
+    /** Like {@link #add}, given the child table of the parent. */
+    Znode addTo(
+            @Nullable ChildTable siblings,
+            String path,
+            byte @Nullable [] data,
+            List<Acl> acl,
+            PersistedStat stat,
+            int knownDigest) {
         Znode node = newZnode(siblings, path, data, acls.use(acl), stat);
         if (siblings == null) {
             root = node;
         } else {
-            siblings.add(node, names.of(path, slash + 1, path.length()), usage);
+            siblings.add(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), usage);
             siblings.addToTotals(1, node.dataBytes());
         }
         if (node.isDigested()) {
@@ -284,34 +294,49 @@ final class ZnodeStore {
      *
      * @return false if they cannot be packed, in which case none was added
      */
-    boolean addLeaves(Znode parent, String parentPath, Leaves added) {
+    boolean addLeaves(ChildTable table, Leaves added) {
         AclTable.SharedAcl acl = acls.use(added.acl());
         if (!leaves.hasRoom(acl, added.count())) {
             acls.release(acl);
             return false;
         }
         acl.uses += added.count() - 1;
-        ChildTable table = childTable(toObject(parent), parentPath, parentPath.length());
         byte[] records = added.records();
-        long addedDataBytes = 0;
-        for (int at = 0; at < records.length; at += LeafRecord.length(records, at)) {
-            PackedLeaf leaf = PackedLeaf.copy(table, records, at, acl);
-            int hash = leaf.nameHash(names);
-            if (table.page(hash).containsHash(hash) && table.find(leaf.name(), 0, leaf.nameLength(), hash) != null) {
+        int[] hashes = names.of(added);
+        table.reserve(hashes, usage);
+        long nameBytesBefore = table.nameBytes();
+        int at = 0;
+        for (int hash : hashes) {
+            at += addLeaf(table, added, at, hash, acl);
+        }
+        long contentBytes = records.length - (long) added.count() * LeafRecord.HEADER_BYTES;
+        table.addToTotals(added.count(), contentBytes - (table.nameBytes() - nameBytesBefore));
+        nodeCount += added.count();
+        dataBytes += contentBytes + added.count() * (added.parent().length() + 1L);
+        return true;
+    }
+
+    /** Adds the leaf whose record starts at an offset, and returns the length of the record. */
+    private int addLeaf(ChildTable table, Leaves added, int at, int hash, AclTable.SharedAcl acl) {
+        byte[] records = added.records();
+        int length = LeafRecord.length(records, at);
+        int leafDigest = LeafRecord.digest(records, at);
+        long address = PackedLeaf.copy(table, records, at, length, acl);
+        if (table.page(hash).containsHash(hash)) {
+            String name = PackedLeaf.at(leaves, address).name();
+            if (table.find(name, 0, name.length(), hash) != null) {
                 throw TreeLoader.broken(added, at, "is there twice");
             }
-            table.add(leaf, hash, usage);
-            if (!digestEnabled || leaf.digest() == 0) {
-                leaf.digest(digestEnabled ? nodeDigest.of(added.path(at), leaf) : 0);
-            }
-            digest += Integer.toUnsignedLong(leaf.digest());
-            leaf.count(usage, 1);
-            addedDataBytes += leaf.dataBytes();
         }
-        table.addToTotals(added.count(), addedDataBytes);
-        nodeCount += added.count();
-        dataBytes += records.length + added.count() * (added.parent().length() + 1L - LeafRecord.HEADER_BYTES);
-        return true;
+        table.admit(hash, LeafRecord.nameLength(records, at), usage).addLeaf(address, hash);
+        if (!digestEnabled || leafDigest == 0) {
+            PackedLeaf leaf = PackedLeaf.at(leaves, address);
+            leafDigest = digestEnabled ? nodeDigest.of(added.path(at), leaf) : 0;
+            leaf.digest(leafDigest);
+        }
+        digest += Integer.toUnsignedLong(leafDigest);
+        usage.addCell(length - LeafRecord.HEADER_BYTES, 1);
+        return length;
     }
 
     /** Creates a znode for a table, or the root, as a packed leaf if possible. */
@@ -353,7 +378,13 @@ final class ZnodeStore {
     /** Returns the child table of the znode at the first {@code length} characters of a path, creating it if necessary. */
     private ChildTable childTable(ZnodeObject parent, String path, int length) {
         ChildTable table = parent.children();
-        return table != null ? table : parent.createChildTable(tableContaining(parent, path, length), leaves, usage);
+        return table != null ? table : childTable(parent, tableContaining(parent, path, length));
+    }
+
+    /** Returns the child table of a znode, creating it if necessary, given the table that contains the znode. */
+    ChildTable childTable(Znode parent, @Nullable ChildTable containing) {
+        ChildTable table = parent.children();
+        return table != null ? table : toObject(parent).createChildTable(containing, leaves, usage);
     }
 
     /**

@@ -156,7 +156,7 @@ class DataTreeTest extends DataTreeFixture {
     @Test
     void aNegativeCversionMovesForwardToo() {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, OPEN, new PersistedStat(0, 0, 0, 0, 0, -5, 0, 0, 0));
+        loader.node("/", null, OPEN, new PersistedStat(0, 0, 0, 0, 0, -5, 0, 0, 0));
         loader.finish(1);
         apply(2, create("/a", -4));
         assertEquals(-4, tree.find("/").cversion());

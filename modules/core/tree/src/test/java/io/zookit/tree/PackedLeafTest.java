@@ -1,5 +1,6 @@
 package io.zookit.tree;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -213,6 +214,35 @@ class PackedLeafTest extends DataTreeFixture {
     }
 
     @Test
+    void aLargeDirectoryTakesNoMoreHeapAfterALoad() {
+        for (int i = 0; i < 50_000; i++) {
+            add("/" + i, 100, OPEN);
+        }
+        DataTree copy = new Copy(tree, tree.options()).finish();
+        assertMatches(TreeModel.of(tree), copy);
+        assertEquals(tree.heapBytes(HeapLayout.COMPACT), copy.heapBytes(HeapLayout.COMPACT));
+    }
+
+    @Test
+    void aLoadTellsDirectoriesWithACommonPrefixApart() {
+        Random random = new Random(1);
+        List<String> paths = new ArrayList<>(List.of(""));
+        TreeLoader loader = tree.startLoad();
+        loader.node("/", null, OPEN, LEAF);
+        while (paths.size() < 2_000) {
+            String path = paths.get(random.nextInt(paths.size())) + "/" + "aaé".substring(0, 1 + random.nextInt(3));
+            if (!paths.contains(path)) {
+                paths.add(path);
+                loader.node(path, UTF_8.encode(path), OPEN, LEAF);
+            }
+        }
+        loader.finish(4);
+        for (String path : paths.subList(1, paths.size())) {
+            assertEquals(path, new String(tree.find(path).copyData(), UTF_8));
+        }
+    }
+
+    @Test
     void blocksWithoutASaltLeaveTheSaltOfTheTree() {
         assertEquals(7, new Copy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
     }
@@ -221,8 +251,8 @@ class PackedLeafTest extends DataTreeFixture {
     @CsvSource({"'', 0, is there twice", "/missing, 0, comes without its parent", "/a, 1, does not match its digest"})
     void invalidLeavesAreRejected(String parent, int digest, String problem) {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, OPEN, LEAF);
-        loader.load("/a", null, OPEN, LEAF);
+        loader.node("/", null, OPEN, LEAF);
+        loader.node("/a", null, OPEN, LEAF);
         byte[] record = new byte[LeafRecord.HEADER_BYTES + 1];
         LeafRecord.write(record, 0, "a", 0, null, LEAF);
         LeafRecord.setDigest(record, 0, digest);

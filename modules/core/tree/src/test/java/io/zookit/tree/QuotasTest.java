@@ -173,10 +173,10 @@ class QuotasTest extends DataTreeFixture {
         TreeLoader loader = tree.startLoad();
         PersistedStat stat = new PersistedStat(1, 1, 1, 1, 0, 0, 0, 0, 1);
         for (String path : List.of("/", "/zookeeper", "/zookeeper/quota", A, "/a", "/a/b")) {
-            loader.load(path, ByteBuffer.wrap(bytes("12")), Acl.OPEN_UNSAFE, stat);
+            loader.node(path, ByteBuffer.wrap(bytes("12")), Acl.OPEN_UNSAFE, stat);
         }
-        loader.load(A + "/zookeeper_limits", ByteBuffer.wrap(bytes("count=3,bytes=10")), OPEN, stat);
-        loader.load(A + "/zookeeper_stats", ByteBuffer.wrap(bytes("count=77,bytes=77")), OPEN, stat);
+        loader.node(A + "/zookeeper_limits", ByteBuffer.wrap(bytes("count=3,bytes=10")), OPEN, stat);
+        loader.node(A + "/zookeeper_stats", ByteBuffer.wrap(bytes("count=77,bytes=77")), OPEN, stat);
         loader.finish(1);
         assertEquals("count=2,bytes=4", used());
         zxid = 1;

@@ -118,7 +118,7 @@ class RecentChangesTest extends DataTreeFixture {
     void loadedTreeHasNoEarlierChanges() {
         apply(1, create("/a", 1));
         TreeLoader loader = remembering.startLoad();
-        loader.load("/", null, OPEN, new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0));
+        loader.node("/", null, OPEN, new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0));
         loader.finish(7);
         assertEquals(7, remembering.recentChanges().knownAfter());
         remembering.recentChanges().unknownUpTo(9);

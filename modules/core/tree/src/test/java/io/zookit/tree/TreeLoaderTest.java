@@ -40,7 +40,7 @@ class TreeLoaderTest {
         DataTree copy = new DataTree(new TreeOptions(true, true, seed));
         TreeLoader loader = copy.startLoad();
         SnapshotWalk walk = tree.startWalk((path, content, offset, length, acl, stat) ->
-                loader.load(path.toString(), length < 0 ? null : ByteBuffer.wrap(content, offset, length), acl, stat));
+                loader.node(path.toString(), length < 0 ? null : ByteBuffer.wrap(content, offset, length), acl, stat));
         while (!walk.step(7)) {
             assertEquals(0, copy.lastZxid());
         }
@@ -59,14 +59,14 @@ class TreeLoaderTest {
     void largeDirectoriesLoadLikeTheyWereCreated() {
         int children = 20_480;
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        loader.load("/a", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/a", null, Acl.OPEN_UNSAFE, STAT);
         for (int i = 0; i < children; i++) {
-            loader.load("/a/ä" + i, ByteBuffer.allocate(i % 7), Acl.OPEN_UNSAFE, LEAF);
-            loader.load("/" + i, null, Acl.OPEN_UNSAFE, i % 100 == 0 ? STAT : LEAF);
+            loader.node("/a/ä" + i, ByteBuffer.allocate(i % 7), Acl.OPEN_UNSAFE, LEAF);
+            loader.node("/" + i, null, Acl.OPEN_UNSAFE, i % 100 == 0 ? STAT : LEAF);
             if (i % 5_000 == 4_999) {
                 // A fuzzy snapshot can list a child of a znode whose stat shows none.
-                loader.load("/a/ä" + i + "/child", null, Acl.OPEN_UNSAFE, LEAF);
+                loader.node("/a/ä" + i + "/child", null, Acl.OPEN_UNSAFE, LEAF);
             }
         }
         loader.finish(1);
@@ -95,7 +95,7 @@ class TreeLoaderTest {
         new Random(length).nextBytes(bytes);
         byte[] expected = Arrays.copyOfRange(bytes, 2, 2 + length);
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
         Runnable load = loader.prepare("/name", ByteBuffer.wrap(bytes, 2, length), Acl.OPEN_UNSAFE, LEAF);
         Arrays.fill(bytes, (byte) 0);
         load.run();
@@ -109,19 +109,19 @@ class TreeLoaderTest {
     @ValueSource(strings = {"/0", "/2000"})
     void aDuplicateInALargeDirectoryIsRejected(String path) {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
         for (int i = 0; i < 3_000; i++) {
-            loader.load("/" + i, null, Acl.OPEN_UNSAFE, LEAF);
+            loader.node("/" + i, null, Acl.OPEN_UNSAFE, LEAF);
         }
         BrokenSnapshotException thrown =
-                assertThrows(BrokenSnapshotException.class, () -> loader.load(path, null, Acl.OPEN_UNSAFE, LEAF));
+                assertThrows(BrokenSnapshotException.class, () -> loader.node(path, null, Acl.OPEN_UNSAFE, LEAF));
         assertTrue(thrown.getMessage().startsWith("znode " + path + " "), thrown.getMessage());
     }
 
     @Test
     void theOpenListIsKnownByItselfAlsoAfterALoad() {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, List.of(new Acl(Permissions.ALL, Id.ANYONE)), STAT);
+        loader.node("/", null, List.of(new Acl(Permissions.ALL, Id.ANYONE)), STAT);
         loader.finish(1);
         assertSame(Acl.OPEN_UNSAFE, tree.find("/").acl());
     }
@@ -130,8 +130,8 @@ class TreeLoaderTest {
     void theFreshZnodesAreReplaced() {
         TreeLoader loader = tree.startLoad();
         ByteBuffer data = ByteBuffer.wrap(new byte[] {0, 1, 2, 3}, 1, 2);
-        loader.load("", data, Acl.READ_UNSAFE, STAT);
-        loader.load("/a", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("", data, Acl.READ_UNSAFE, STAT);
+        loader.node("/a", null, Acl.OPEN_UNSAFE, STAT);
         loader.finish(77);
         assertEquals(2, data.remaining(), "the buffer is the caller's");
         assertEquals(2, tree.nodeCount());
@@ -150,10 +150,10 @@ class TreeLoaderTest {
     @Test
     void ownersAreIndexed() {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        loader.load("/e", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, 99, 1));
-        loader.load("/c", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, EphemeralOwner.CONTAINER, 1));
-        loader.load("/t", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, EphemeralOwner.ofTtl(5), 1));
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/e", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, 99, 1));
+        loader.node("/c", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, EphemeralOwner.CONTAINER, 1));
+        loader.node("/t", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, EphemeralOwner.ofTtl(5), 1));
         loader.finish(1);
         assertEquals(List.of("/e"), List.copyOf(tree.ephemerals(99)));
         assertEquals(List.of("/c"), List.copyOf(tree.containers()));
@@ -165,30 +165,30 @@ class TreeLoaderTest {
     @ValueSource(strings = {"/a/b", "/missing/b/c", "no-slash", "/a//", "//", "/a/"})
     void aZnodeWithoutItsParentIsRefused(String path) {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
         BrokenSnapshotException thrown =
-                assertThrows(BrokenSnapshotException.class, () -> loader.load(path, null, Acl.OPEN_UNSAFE, STAT));
+                assertThrows(BrokenSnapshotException.class, () -> loader.node(path, null, Acl.OPEN_UNSAFE, STAT));
         assertTrue(thrown.getMessage().contains(path), thrown.getMessage());
     }
 
     @Test
     void rootMustComeFirstAndDuplicatesAreRejected() {
         TreeLoader loader = tree.startLoad();
-        assertThrows(BrokenSnapshotException.class, () -> loader.load("/a", null, Acl.OPEN_UNSAFE, STAT));
+        assertThrows(BrokenSnapshotException.class, () -> loader.node("/a", null, Acl.OPEN_UNSAFE, STAT));
         assertThrows(BrokenSnapshotException.class, () -> loader.finish(1));
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        loader.load("/a", null, Acl.OPEN_UNSAFE, STAT);
-        assertThrows(BrokenSnapshotException.class, () -> loader.load("/a", null, Acl.OPEN_UNSAFE, STAT));
-        assertThrows(BrokenSnapshotException.class, () -> loader.load("", null, Acl.OPEN_UNSAFE, STAT));
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/a", null, Acl.OPEN_UNSAFE, STAT);
+        assertThrows(BrokenSnapshotException.class, () -> loader.node("/a", null, Acl.OPEN_UNSAFE, STAT));
+        assertThrows(BrokenSnapshotException.class, () -> loader.node("", null, Acl.OPEN_UNSAFE, STAT));
         loader.finish(1);
     }
 
     @Test
     void afterAFailureAnOlderSnapshotCanBeLoaded() {
         TreeLoader broken = tree.startLoad();
-        broken.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        broken.node("/", null, Acl.OPEN_UNSAFE, STAT);
         TreeLoader older = tree.startLoad();
-        older.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        older.node("/", null, Acl.OPEN_UNSAFE, STAT);
         assertThrows(IllegalStateException.class, () -> broken.finish(9));
         older.finish(5);
         assertEquals(5, tree.lastZxid());
@@ -198,7 +198,7 @@ class TreeLoaderTest {
     @Test
     void nothingIsAppliedOrWalkedWhileLoading() {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
         Txn txn = new Txn.Rejected(-1);
         assertThrows(IllegalStateException.class, () -> tree.apply(HEADER, txn, TreeListener.NONE));
         assertThrows(IllegalStateException.class, () -> tree.startWalk((p, c, o, l, a, s) -> {}));
@@ -210,8 +210,8 @@ class TreeLoaderTest {
     @Test
     void aConfigurationIsStoredAlsoWhereAnOldSnapshotLacksItsZnode() {
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, STAT);
-        loader.load("/zookeeper", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        loader.node("/zookeeper", null, Acl.OPEN_UNSAFE, STAT);
         loader.finish(1);
         long digest = tree.digest();
         tree.storeConfig(new byte[] {1, 2}, 0x1_0000_0000L, 1234, TreeListener.NONE);

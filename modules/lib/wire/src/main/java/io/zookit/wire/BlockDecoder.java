@@ -96,26 +96,10 @@ public final class BlockDecoder {
         byte[] records = in.readRaw(length);
         int count = 0;
         for (int at = 0; at < length; at += LeafRecord.length(records, at)) {
-            require(isLeaf(records, at), "a leaf is malformed");
+            require(LeafRecord.isValid(records, at), "a leaf is malformed");
             count++;
         }
         content.leaves(new Leaves(parent, acl, records, count));
-    }
-
-    private static boolean isLeaf(byte[] records, int at) {
-        int left = records.length - at;
-        if (left < LeafRecord.HEADER_BYTES
-                || left < LeafRecord.length(records, at)
-                || LeafRecord.dataLength(records, at) > LeafRecord.DATA_BYTES_MAX) {
-            return false;
-        }
-        int nameEnd = LeafRecord.dataOffset(records, at);
-        for (int i = at + LeafRecord.HEADER_BYTES; i < nameEnd; i++) {
-            if (records[i] < 0 || records[i] == '/') {
-                return false;
-            }
-        }
-        return nameEnd > at + LeafRecord.HEADER_BYTES;
     }
 
     private List<Acl> acl(JuteReader in) {

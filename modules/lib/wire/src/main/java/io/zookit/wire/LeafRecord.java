@@ -38,6 +38,7 @@ public final class LeafRecord {
     private static final int VERSION = 30;
     private static final int DIGEST = 34;
 
+    private static final long EACH_BYTE = 0x0101_0101_0101_0101L;
     private static final int TIME_BITS = 46;
     private static final int DATA_LENGTH_BITS = 10;
     private static final int DATA_LENGTH_MASK = (1 << DATA_LENGTH_BITS) - 1;
@@ -69,6 +70,27 @@ public final class LeafRecord {
     /** Returns whether a record can hold data of a length, and a modification time. */
     public static boolean fits(int dataLength, long mtime) {
         return dataLength <= DATA_BYTES_MAX && mtime >>> TIME_BITS == 0;
+    }
+
+    /** Returns whether a complete record with a valid name starts at an offset. */
+    static boolean isValid(byte[] bytes, int at) {
+        int left = bytes.length - at;
+        return left >= HEADER_BYTES
+                && left >= length(bytes, at)
+                && dataLength(bytes, at) <= DATA_BYTES_MAX
+                && isName(bytes, at + HEADER_BYTES, dataOffset(bytes, at));
+    }
+
+    /** Returns whether a range after a header is nonempty ASCII without a slash. Checks eight bytes at a time. */
+    private static boolean isName(byte[] bytes, int from, int to) {
+        long invalid = 0;
+        for (int end = to; end > from; end -= Long.BYTES) {
+            int headerBytes = Math.max(0, Long.BYTES - (end - from));
+            long word = (long) LONG.get(bytes, end - Long.BYTES) & (-1L >>> (headerBytes * Byte.SIZE));
+            // A slash becomes zero, for which the subtraction sets the high bit.
+            invalid |= word | ((word ^ ('/' * EACH_BYTE)) - EACH_BYTE);
+        }
+        return to > from && (invalid & (EACH_BYTE << (Byte.SIZE - 1))) == 0;
     }
 
     /** Writes the record of a znode that {@link #fits}, with a digest of 0. */

@@ -59,7 +59,7 @@ class SnapshotBlockFuzzTest {
             paths.add((chance.oneIn(4) ? paths.get(1 + chance.below(paths.size() - 1)) : "/d") + "/" + i);
         }
         for (String path : paths) {
-            loader.load(
+            loader.node(
                     path,
                     chance.oneIn(4) ? null : ByteBuffer.allocate(chance.below(8)),
                     chance.oneIn(8) ? Acl.READ_UNSAFE : Acl.OPEN_UNSAFE,

@@ -307,7 +307,7 @@ final class StoredState {
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            loader.load(path, data, acl, stat);
+            loader.node(path, data, acl, stat);
         }
 
         @Override

@@ -129,7 +129,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            loader.load(path, data, acl, stat);
+            loader.node(path, data, acl, stat);
         }
 
         @Override

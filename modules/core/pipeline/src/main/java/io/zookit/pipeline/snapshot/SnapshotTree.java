@@ -42,7 +42,7 @@ public final class SnapshotTree implements SnapshotSink {
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         try {
-            loader.load(path, data, acl, stat);
+            loader.node(path, data, acl, stat);
         } catch (BrokenSnapshotException broken) {
             throw new CorruptStorageException(String.valueOf(broken.getMessage()), broken);
         }

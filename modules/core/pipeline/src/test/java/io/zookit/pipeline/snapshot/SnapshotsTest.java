@@ -148,9 +148,9 @@ class SnapshotsTest {
     private Snapshots scheduler(SnapshotPolicy policy, int znodes) {
         PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
         TreeLoader loader = tree.startLoad();
-        loader.load("/", null, Acl.OPEN_UNSAFE, stat);
+        loader.node("/", null, Acl.OPEN_UNSAFE, stat);
         for (int number = 0; number < znodes; number++) {
-            loader.load("/" + number, ByteBuffer.allocate(100), Acl.OPEN_UNSAFE, stat);
+            loader.node("/" + number, ByteBuffer.allocate(100), Acl.OPEN_UNSAFE, stat);
         }
         loader.finish(0);
         SnapshotStore store = answering(SnapshotStore.class, arguments -> new CountingWriter((Long) arguments[0]));
