@@ -8,6 +8,7 @@ import io.zookit.pipeline.schedule.BackgroundTasks;
 import io.zookit.pipeline.schedule.InlineDispatchPolicy;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.setup.FatalErrorHandler;
+import io.zookit.pipeline.snapshot.SnapshotPreloader;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
@@ -15,9 +16,11 @@ import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +39,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     private final StateStages stages;
     private final EnsembleStages member;
+    private final SnapshotPreloader preloader;
     private final StateTaskQueue tasks;
     private final InlineDispatchPolicy dispatch;
     private final LogQueue log;
@@ -64,9 +68,15 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     private volatile boolean closed;
 
     /** @param fatal is notified when the consensus stops permanently */
-    EnsembleReplicaAdapter(StateStages stages, EnsembleStages member, ClientPort clients, FatalErrorHandler fatal) {
+    EnsembleReplicaAdapter(
+            StateStages stages,
+            EnsembleStages member,
+            SnapshotPreloader preloader,
+            ClientPort clients,
+            FatalErrorHandler fatal) {
         this.stages = stages;
         this.member = member;
+        this.preloader = preloader;
         this.tasks = stages.tasks;
         this.dispatch = new InlineDispatchPolicy(stages.executor);
         this.log = stages.logQueue;
@@ -183,6 +193,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         long transactions = zxid - commit.committedZxid();
         commit.reached(zxid);
         dispatch.announce(transactions);
+    }
+
+    @Override
+    public Optional<SnapshotWriter> preload(long zxid) {
+        return preloader.begin(zxid);
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.Recovery;
+import io.zookit.pipeline.snapshot.SnapshotPreloader;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -78,13 +80,10 @@ public final class Pipeline implements AutoCloseable {
         this.parts = parts;
         TreeOptions treeOptions = new TreeOptions(
                 options.digest(), options.extendedTypes(), parts.random().nextLong(), options.changesBytesMax());
-        Supplier<Recovery.Recovered> recovery = () -> new Recovery(
-                        parts.storage(),
-                        treeOptions,
-                        parts.clock(),
-                        parts.progress(),
-                        parts.threads().apply("recovery"))
-                .recover();
+        ThreadFactory loaders = parts.threads().apply("recovery");
+        SnapshotPreloader preloader = new SnapshotPreloader(parts.storage(), treeOptions, loaders);
+        Supplier<Recovery.Recovered> recovery = () ->
+                new Recovery(parts.storage(), treeOptions, parts.clock(), parts.progress(), loaders).recover(preloader);
         Recovery.Recovered recovered = recovery.get();
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();
@@ -98,7 +97,7 @@ public final class Pipeline implements AutoCloseable {
         EnsembleStages member = ensemble == null ? null : new EnsembleStages(stages, clients, recovery);
         this.replica = member == null
                 ? new StandaloneReplica(stages)
-                : new EnsembleReplicaAdapter(stages, member, port, this::fail);
+                : new EnsembleReplicaAdapter(stages, member, preloader, port, this::fail);
         this.cycle = dutyCycle(member);
 
         long startMillis = parts.clock().monotonicMillis();

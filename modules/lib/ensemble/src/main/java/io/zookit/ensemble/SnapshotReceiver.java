@@ -84,7 +84,7 @@ final class SnapshotReceiver implements Incoming {
                                 + " resynchronize from the leader",
                         null);
             }
-            SnapshotWriter begun = storage.snapshots().write(zxid);
+            SnapshotWriter begun = bridge.beginSnapshot(zxid);
             writer = begun;
             sink = new SnapshotInspector(begun, () -> {});
             znodes = sink;

@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.Unsynced;
@@ -141,6 +142,13 @@ final class StorageBridge implements StorageEffects {
         } else {
             replica.truncated(keptZxid);
         }
+    }
+
+    /** Starts to store a leader's snapshot. The replica may load blocks meanwhile. Called on the receiving thread. */
+    SnapshotWriter beginSnapshot(long zxid) {
+        SnapshotWriter stored = replica.storage().snapshots().write(zxid);
+        SnapshotWriter loaded = stored.acceptsBlocks() ? replica.preload(zxid).orElse(null) : null;
+        return loaded == null ? stored : new TeeSnapshotWriter(stored, loaded);
     }
 
     /** Notifies the node that the replica has rebuilt its state. Called on the event loop. */

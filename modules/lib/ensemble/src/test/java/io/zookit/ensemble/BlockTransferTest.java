@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -118,9 +119,13 @@ class BlockTransferTest {
         return storage;
     }
 
-    private static SnapshotReceiver receiver(Storage storage) {
+    private static SnapshotReceiver receiver(Storage storage, Storage preloaded) {
         StoredHistory history = new StoredHistory(storage);
-        EnsembleReplica replica = StateTransferTest.of(EnsembleReplica.class, (method, arguments) -> storage);
+        EnsembleReplica replica = StateTransferTest.of(
+                EnsembleReplica.class,
+                (method, arguments) -> method.equals("preload")
+                        ? Optional.of(preloaded.snapshots().write(ZXID))
+                        : storage);
         TransferLink link = StateTransferTest.of(TransferLink.class, (method, arguments) -> "server 1");
         return new SnapshotReceiver(
                 storage, history, new StorageBridge(replica, history, task -> {}, event -> {}), link, ZXID);
@@ -136,7 +141,8 @@ class BlockTransferTest {
     @CsvSource({"true, blocks", "true, records", "false, records"})
     void theLearnerStoresTheSnapshotInItsOwnFormat(boolean negotiated, String format) throws IOException {
         try (Storage leader = open("leader", "blocks");
-                Storage learner = open("learner", format)) {
+                Storage learner = open("learner", format);
+                Storage preloaded = open("preloaded", "blocks")) {
             try (SnapshotWriter writer = leader.snapshots().write(ZXID)) {
                 writer.session(5, 4000);
                 frames().stream()
@@ -156,7 +162,7 @@ class BlockTransferTest {
             assertEquals(negotiated ? 1 : 2, reads[0]);
             assertEquals(negotiated, Arrays.equals(transfer(encode(frames())), out.toByteArray()));
 
-            SnapshotReceiver receiver = receiver(learner);
+            SnapshotReceiver receiver = receiver(learner, preloaded);
             ByteBuffer arrived = ByteBuffer.wrap(Arrays.copyOf(out.toByteArray(), out.size() + 20));
             for (int end = 0; end < out.size(); end++) {
                 assertFalse(receiver.take(arrived.limit(end)));
@@ -169,6 +175,9 @@ class BlockTransferTest {
             assertEquals(content(leader), content(learner));
             SnapshotInspector stored = SnapshotInspector.read(learner.snapshots(), ZXID, () -> {});
             assertEquals(format.equals("blocks"), stored.hasBlocks());
+            if (stored.hasBlocks()) {
+                assertEquals(content(leader), content(preloaded));
+            }
             assertEquals(MEMBERS, new String(stored.config(), UTF_8));
             assertEquals(ZXID, WrittenZnodes.firstWriteZxid(learner));
         }
@@ -179,12 +188,14 @@ class BlockTransferTest {
     void aMalformedBlockLeavesNoSnapshotAndIsNoStorageFailure(String format) {
         List<Frame> frames = frames();
         frames.add(3, new Frame(2, new byte[] {99}));
-        try (Storage learner = open("learner", format)) {
-            SnapshotReceiver receiver = receiver(learner);
+        try (Storage learner = open("learner", format);
+                Storage preloaded = open("preloaded", "blocks")) {
+            SnapshotReceiver receiver = receiver(learner, preloaded);
             IOException failure =
                     assertThrows(IOException.class, () -> receiver.take(ByteBuffer.wrap(transfer(encode(frames)))));
             assertEquals("a block is malformed: an entry is of the unknown kind 99", failure.getMessage());
             receiver.abandoned();
+            assertEquals(List.of(), preloaded.snapshots().zxids());
             assertEquals(List.of(), learner.snapshots().zxids());
         }
     }

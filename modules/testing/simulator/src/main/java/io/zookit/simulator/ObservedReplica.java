@@ -6,9 +6,11 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -95,6 +97,11 @@ final class ObservedReplica implements EnsembleReplica {
         trace("commits", zxid, 0);
         process.replica().committed(zxid);
         shipped.committed(zxid);
+    }
+
+    @Override
+    public Optional<SnapshotWriter> preload(long zxid) {
+        return shipped.preload(zxid);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.zookit.spi.consensus;
 
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -68,6 +70,17 @@ public interface EnsembleReplica extends Replica {
      * stops.
      */
     void reload();
+
+    /**
+     * Lets the replica load a leader's snapshot while it is being stored, so that the next {@link #reload} need not read
+     * it. The caller passes the same content to the returned writer as to the storage, ends it after the stored snapshot
+     * is complete, and always closes it. The state does not change before the reload. Thread-safe.
+     *
+     * @return empty if the replica will read the snapshot from the storage
+     */
+    default Optional<SnapshotWriter> preload(long zxid) {
+        return Optional.empty();
+    }
 
     /**
      * Like {@link #reload}, after the log was truncated. The replica keeps its state, and its clients, if it has applied

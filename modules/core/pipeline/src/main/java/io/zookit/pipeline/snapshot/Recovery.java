@@ -1,7 +1,5 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.model.Acl;
-import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -11,19 +9,14 @@ import io.zookit.session.SessionTable;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;
 import io.zookit.tree.TreeListener;
-import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
-import io.zookit.wire.BlockContent;
-import io.zookit.wire.BlockDecoder;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.Leaves;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WireFormatException;
@@ -111,9 +104,18 @@ public final class Recovery {
      * @throws StorageException if a read fails and the readable data is incomplete
      */
     public Recovered recover() {
+        return recoverFrom(null);
+    }
+
+    /** Like {@link #recover()}, but does not read a snapshot that was loaded while it arrived. */
+    public Recovered recover(SnapshotPreloader preloader) {
+        return recoverFrom(preloader.take());
+    }
+
+    private Recovered recoverFrom(@Nullable SnapshotLoad preloaded) {
         long began = clock.monotonicMillis();
         progress.begin(storage.log().lastZxid());
-        Base base = newestValidSnapshot();
+        Base base = newestValidSnapshot(preloaded);
         if (base == null) {
             base = new Base(new DataTree(treeOptions), new SessionTable<>(), 0);
         }
@@ -157,17 +159,15 @@ public final class Recovery {
         }
     }
 
-    private @Nullable Base newestValidSnapshot() {
+    private @Nullable Base newestValidSnapshot(@Nullable SnapshotLoad preloaded) {
         for (long zxid : storage.snapshots().zxids()) {
             progress.snapshot(zxid);
-            fromBlocks = false;
-            try (RecoveryApplier work = new RecoveryApplier(threads)) {
-                Loading loading = new Loading(new DataTree(treeOptions), new SessionTable<>(), work);
-                storage.snapshots().read(zxid, loading);
-                loading.finish(zxid);
-                digestsCountFrom = loading.exactFrom;
-                digests.restart(loading.digest != null || loading.exactFrom != 0);
-                return new Base(loading.tree, loading.sessions, zxid);
+            try {
+                SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid);
+                fromBlocks = load.fromBlocks();
+                digestsCountFrom = load.exactFrom();
+                digests.restart(load.isComparable());
+                return new Base(load.tree, load.sessions, zxid);
             } catch (CorruptStorageException | BrokenSnapshotException | WireFormatException damaged) {
                 skipped.add(new SkippedSnapshot(zxid, null));
                 LOG.warn(
@@ -183,6 +183,14 @@ public final class Recovery {
             }
         }
         return null;
+    }
+
+    private SnapshotLoad load(long zxid) {
+        try (SnapshotLoad load = new SnapshotLoad(zxid, treeOptions, progress, threads)) {
+            storage.snapshots().read(zxid, load);
+            load.finish();
+            return load;
+        }
     }
 
     /** Verifies that the log continues where the snapshot ends or, without a snapshot, starts at the beginning. */
@@ -285,77 +293,6 @@ public final class Recovery {
                     Zxid.text(zxid),
                     recorded.value(),
                     computed);
-        }
-    }
-
-    /** Loads a snapshot into a tree and a session table. */
-    private final class Loading implements SnapshotSink, BlockContent {
-        private final DataTree tree;
-        private final SessionTable<ClientConnection> sessions;
-        private final TreeLoader loader;
-        private final BlockDecoder blocks = new BlockDecoder(this);
-        private final RecoveryApplier work;
-        private @Nullable Long digest;
-        private long exactFrom;
-
-        Loading(DataTree tree, SessionTable<ClientConnection> sessions, RecoveryApplier work) {
-            this.tree = tree;
-            this.work = work;
-            this.sessions = sessions;
-            this.loader = tree.startLoad();
-        }
-
-        @Override
-        public void session(long id, int timeoutMillis) {
-            sessions.add(id, timeoutMillis);
-        }
-
-        @Override
-        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            work.add(loader.prepare(path, data, acl, stat), 1, path.length() + (data == null ? 0 : data.remaining()));
-            progress.znodes(1);
-        }
-
-        @Override
-        public boolean acceptsBlocks() {
-            return true;
-        }
-
-        @Override
-        public void block(ByteBuffer block) {
-            fromBlocks = true;
-            blocks.decode(block);
-        }
-
-        @Override
-        public void hashSalt(long salt) {
-            work.add(() -> loader.hashSalt(salt), 0, 0);
-        }
-
-        @Override
-        public void leaves(Leaves leaves) {
-            work.add(loader.prepare(leaves), leaves.count(), leaves.parent().length() + leaves.records().length);
-            progress.znodes(leaves.count());
-        }
-
-        @Override
-        public void mayHoldLater(long zxid) {
-            exactFrom = zxid;
-        }
-
-        @Override
-        public void end(@Nullable Long recorded) {
-            digest = recorded;
-        }
-
-        void finish(long zxid) {
-            work.finish();
-            loader.finish(zxid);
-            tree.recentChanges().unknownUpTo(exactFrom);
-            if (digest != null && treeOptions.digestEnabled() && digest != tree.digest()) {
-                throw new CorruptStorageException("snapshot of " + Zxid.text(zxid) + ": recorded digest " + digest
-                        + ", computed digest " + tree.digest());
-            }
         }
     }
 }

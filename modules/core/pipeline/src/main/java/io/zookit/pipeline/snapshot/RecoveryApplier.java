@@ -23,7 +23,7 @@ final class RecoveryApplier implements AutoCloseable {
     private static final int BATCH_CHANGES_MAX = 1 << 10;
     private static final int BATCH_BYTES_MAX = 256 << 10;
     /** The number of batches that the caller may be ahead of the second thread. */
-    private static final int BATCHES_MAX = 8;
+    private final int batchesMax;
 
     /** Creates its thread when the first batch is submitted. */
     private final ExecutorService thread;
@@ -37,6 +37,12 @@ final class RecoveryApplier implements AutoCloseable {
     private int doneAtOnce;
 
     RecoveryApplier(ThreadFactory threads) {
+        this(threads, 8 * BATCH_BYTES_MAX);
+    }
+
+    /** @param aheadBytes how far the caller may be ahead of the second thread */
+    RecoveryApplier(ThreadFactory threads, int aheadBytes) {
+        this.batchesMax = aheadBytes / BATCH_BYTES_MAX;
         this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     }
 
@@ -65,7 +71,7 @@ final class RecoveryApplier implements AutoCloseable {
         batchBytes = 0;
         newest = newest.thenRunAsync(() -> full.forEach(Runnable::run), this::execute);
         given.add(newest);
-        if (given.size() > BATCHES_MAX) {
+        if (given.size() > batchesMax) {
             await(given.remove());
         }
     }

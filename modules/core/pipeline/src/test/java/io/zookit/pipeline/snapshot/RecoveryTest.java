@@ -1,5 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,12 +16,15 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import io.zookit.tree.Znode;
+import io.zookit.wire.BlockContent;
+import io.zookit.wire.BlockEncoder;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.io.IOException;
@@ -30,8 +34,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** When an older snapshot may take the place of the newest one: never for less than was acknowledged. */
 class RecoveryTest {
@@ -46,6 +53,8 @@ class RecoveryTest {
     private final NavigableSet<Long> log = new TreeSet<>();
     /** How many the older snapshot has beside those of every tree. */
     private int znodes;
+
+    private List<Long> stored = List.of(EPOCH_BEGINS, OLDER);
 
     /**
      * Starts with both snapshots and a log.
@@ -108,6 +117,75 @@ class RecoveryTest {
         }
     }
 
+    enum Transfer {
+        COMPLETE,
+        ABANDONED,
+        WRONG_DIGEST,
+        DUPLICATE_ZNODE,
+        RECORDS,
+        OTHER_ZXID
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyACompletePreloadReplacesReadingTheSnapshot(Transfer transfer) {
+        stored = List.of();
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+        SnapshotPreloader preloader = new SnapshotPreloader(storage(DAMAGED), new TreeOptions(true, true), task -> {
+            Thread thread = new Thread(task);
+            threads.add(thread);
+            return thread;
+        });
+        int count = 2 * RecoveryApplier.CHANGES_AT_ONCE;
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        try (SnapshotWriter writer = preloader
+                .begin(transfer == Transfer.OTHER_ZXID ? OLDER - 1 : OLDER)
+                .orElseThrow()) {
+            writer.session(9, 4_000);
+            BlockEncoder blocks = new BlockEncoder(1, writer::block);
+            BlockContent content = transfer == Transfer.RECORDS ? writer::node : blocks;
+            content.node("/", null, Acl.OPEN_UNSAFE, stat);
+            for (int i = 0; i < count; i++) {
+                content.node(
+                        "/" + (transfer == Transfer.DUPLICATE_ZNODE ? i % 60_000 : i), null, Acl.OPEN_UNSAFE, stat);
+            }
+            blocks.flush();
+            if (transfer != Transfer.ABANDONED) {
+                writer.end(transfer == Transfer.WRONG_DIGEST ? 1L : null);
+            }
+        }
+        threads.forEach(thread -> assertDoesNotThrow(() -> thread.join()));
+        stored = List.of(OLDER);
+
+        Recovery.Recovered first = recover(preloader);
+        Recovery.Recovered second = recover(preloader);
+
+        boolean isUsed = transfer == Transfer.COMPLETE;
+        assertEquals(isUsed ? count : 1, first.tree().find("/").childCount());
+        assertEquals(1, second.tree().find("/").childCount());
+        assertEquals(isUsed ? 1 : 0, first.sessions().size());
+        assertEquals(OLDER, first.lastZxid());
+    }
+
+    @Test
+    void aMemberWithDataDoesNotPreload() {
+        SnapshotPreloader preloader = new SnapshotPreloader(storage(DAMAGED), new TreeOptions(true, true), Thread::new);
+        assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
+        stored = List.of();
+        log.add(1L);
+        assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
+    }
+
+    private Recovery.Recovered recover(SnapshotPreloader preloader) {
+        return new Recovery(
+                        storage(DAMAGED),
+                        new TreeOptions(true, true),
+                        ServerClock.system(),
+                        new RecoveryProgress(),
+                        Thread::new)
+                .recover(preloader);
+    }
+
     private static <T> T of(Class<T> type, InvocationHandler answers) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
     }
@@ -115,7 +193,7 @@ class RecoveryTest {
     private Storage storage(StorageException newest) {
         SnapshotStore snapshots = of(SnapshotStore.class, (proxy, method, arguments) -> {
             if (method.getName().equals("zxids")) {
-                return List.of(EPOCH_BEGINS, OLDER);
+                return stored;
             }
             if (arguments[0].equals(EPOCH_BEGINS)) {
                 throw newest;
@@ -124,8 +202,8 @@ class RecoveryTest {
             return null;
         });
         TransactionLog transactions = of(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "firstZxid" -> log.first();
-            case "lastZxid" -> log.last();
+            case "firstZxid" -> log.isEmpty() ? 0 : log.first();
+            case "lastZxid" -> log.isEmpty() ? 0 : log.last();
             default -> new Reader(log.tailSet((Long) arguments[0], false));
         });
         return of(Storage.class, (proxy, method, arguments) -> switch (method.getName()) {
