@@ -48,7 +48,7 @@ final class ServerMistakes {
                     Mutant.ACLS_LOST_BY_SNAPSHOTS,
                     List.of(new Edit(
                             PIPELINE,
-                            "Recovery",
+                            "SnapshotLoad",
                             "loader.prepare(path, data, acl, stat)",
                             "loader.prepare(path, data, Acl.OPEN_UNSAFE, stat)"))),
             entry(
