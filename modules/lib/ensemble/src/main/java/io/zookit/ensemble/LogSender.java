@@ -7,6 +7,8 @@ import io.zookit.spi.storage.TransactionLog;
 import io.zookit.wire.QuorumMessage;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Streams a range of the transaction log to a learner, each transaction as a PROPOSAL and a COMMIT. The learner buffers
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * notifies the Zab state machine each time it has sent enough bytes to fill that buffer.
  */
 final class LogSender implements Outgoing {
+    private static final Logger LOG = LoggerFactory.getLogger(LogSender.class);
+
     /** The buffer limit; equal to the limit on unconfirmed bytes for a serving learner. */
     static final long KEPT_BYTES_MAX =
             Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16));
@@ -91,6 +95,8 @@ final class LogSender implements Outgoing {
             from.record().get(record);
             return new QuorumMessage.Proposal(from.zxid(), record);
         } catch (StorageException e) {
+            LOG.error("Cannot send the log after zxid {} to a learner: {}", Zxid.text(previous), e.getMessage());
+            bridge.report(node -> node.logIsUnreadable(link));
             throw new IOException(e.getMessage(), e);
         }
     }

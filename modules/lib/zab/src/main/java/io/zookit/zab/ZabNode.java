@@ -407,6 +407,11 @@ public final class ZabNode {
         running().synchronization().ifPresent(sync -> sync.logIsLong(link, zxid));
     }
 
+    /** Reports that the log cannot be read for a learner. Ignored for closed links. */
+    public void logIsUnreadable(long link) {
+        running().synchronization().ifPresent(sync -> sync.logIsUnreadable(link));
+    }
+
     /** Reports that the start of the log has been purged; see {@code History.afterZxid}. */
     public void purged(long afterZxid) {
         if (isRunning()) {

@@ -103,6 +103,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "abandoned" -> node.snapshotAbandoned();
             case "snapshot-sent" -> node.snapshotSent(number(words[1]), zxid(words[2]));
             case "log-sent" -> node.logSent(number(words[1]));
+            case "log-unreadable" -> node.logIsUnreadable(number(words[1]));
             case "log-long" -> node.logIsLong(number(words[1]), zxid(words[2]));
             case "purged" -> node.purged(zxid(words[1]));
             case "failed" -> node.storageFailed("disk full");

@@ -35,7 +35,7 @@ public final class Synchronization {
      */
     private final Map<Long, Long> wanted = new HashMap<>();
 
-    /** The ids of the servers that need a snapshot because the part of the log that they lack was too large to send. */
+    /** The ids of the servers that need a snapshot because the part of the log that they lack was too large or unreadable. */
     private final Set<Long> withoutLog = new HashSet<>();
 
     public Synchronization(
@@ -77,8 +77,11 @@ public final class Synchronization {
         }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (snapshot && learner.isNew() && broadcast.hasBegun()) {
-            // A recent stored snapshot saves the wait for a new one.
-            plan = SyncPlan.snapshot(Math.min(1, plan.fromZxid()), log.history().upTo(committed), logMax);
+            // A recent stored snapshot saves the wait for a new one. It must include the earlier epochs, because the
+            // learner would have to buffer their transactions.
+            long inherited = Math.max(1, log.history().floor(Zxid.of(broadcast.epoch(), 0)));
+            plan = SyncPlan.snapshot(
+                    Math.min(inherited, plan.fromZxid()), log.history().upTo(committed), logMax);
         }
         if (learner.isObserver() && isAtLimit(snapshot)) {
             learner.throttle();
@@ -157,16 +160,24 @@ public final class Synchronization {
         Learner learner = learners.get(link);
         // Once a learner has received a commit of this epoch, it applies transactions instead of buffering them.
         if (learner != null && learner.step() == Learner.Step.STREAMING && Zxid.epoch(zxid) != broadcast.epoch()) {
-            tooLong(learner);
+            retryWithSnapshot(learner, "is too far behind to synchronize from the log");
         }
     }
 
-    /** Drops a learner that would have to buffer too much of the log. It gets a snapshot when it reconnects. */
-    private void tooLong(Learner learner) {
+    /** Handles a transfer that has failed because the log cannot be read. */
+    public void logIsUnreadable(long link) {
+        Learner learner = learners.get(link);
+        if (learner != null && learner.step() == Learner.Step.STREAMING) {
+            retryWithSnapshot(learner, "needs a part of the log that cannot be read");
+        }
+    }
+
+    /** Drops a learner that cannot use the log. It gets a snapshot of the whole history when it reconnects. */
+    private void retryWithSnapshot(Learner learner, String reason) {
         if (broadcast.hasBegun()) {
             withoutLog.add(learner.serverId());
-            learners.drop(
-                    learner, "is too far behind to synchronize from the log; it gets a snapshot when it reconnects");
+            wanted.remove(learner.serverId());
+            learners.drop(learner, reason + "; it gets a snapshot when it reconnects");
         }
     }
 
