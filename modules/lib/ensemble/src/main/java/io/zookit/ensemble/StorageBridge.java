@@ -144,7 +144,7 @@ final class StorageBridge implements StorageEffects {
         }
     }
 
-    /** Starts to store a leader's snapshot. The replica may load blocks meanwhile. Called on the receiving thread. */
+    /** Opens the writer for a leader's snapshot, which the replica may preload. Called on the receiving thread. */
     SnapshotWriter beginSnapshot(long zxid) {
         SnapshotWriter stored = replica.storage().snapshots().write(zxid);
         SnapshotWriter loaded = stored.acceptsBlocks() ? replica.preload(zxid).orElse(null) : null;

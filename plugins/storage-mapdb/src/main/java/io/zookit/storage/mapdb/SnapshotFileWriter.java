@@ -37,8 +37,10 @@ final class SnapshotFileWriter implements SnapshotWriter {
     /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 1L << 20;
 
-    /** The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state.
-     * These fsyncs run in the background, so that the transfer continues. */
+    /**
+     * The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state.
+     * These fsyncs run in the background, so that the transfer continues.
+     */
     private static final long FORCE_BYTES_AHEAD_OF_LOG = 8L << 20;
 
     private final DiskCalls disk;
