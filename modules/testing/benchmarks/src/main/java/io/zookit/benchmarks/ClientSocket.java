@@ -18,7 +18,7 @@ final class ClientSocket implements AutoCloseable {
      */
     private static final int SESSION_TIMEOUT_MILLIS = 600_000;
 
-    private static final int LONGEST_WAIT_MILLIS = 60_000;
+    private static final int LONGEST_WAIT_MILLIS = 300_000;
     private static final int LONGEST_REPLY_BYTES = 1 << 20;
     private static final int CREATES_IN_FLIGHT = 500;
     private static final int NODE_EXISTS = -110;

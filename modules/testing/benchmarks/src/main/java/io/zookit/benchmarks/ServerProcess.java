@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 
 /** A server running in a separate process. */
 final class ServerProcess implements LoadTarget {
-    private static final Duration LONGEST_START = Duration.ofMinutes(10);
+    private static final Duration LONGEST_START = Duration.ofMinutes(20);
     private static final long FIRST_TIMEOUT_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 5;
     private static final long LONGEST_END_SECONDS = 20;
     private static final int OUTPUT_LINES = 60;
     private static final Duration IDLE_WINDOW = Duration.ofMillis(500);
-    private static final int IDLE_WINDOWS_MAX = 600;
+    private static final int IDLE_WINDOWS_MAX = 1_200;
 
     /** A server is idle when it uses less than this fraction of a core. */
     private static final double IDLE_SHARE = 0.1;

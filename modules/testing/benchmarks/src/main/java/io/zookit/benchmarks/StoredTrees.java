@@ -18,6 +18,7 @@ final class StoredTrees {
     private static final long CACHED_BYTES_MAX = 10L << 30;
 
     private static final int CACHING_PASSES = 3;
+    private static final int SPARE_TRANSACTIONS = 10_000;
 
     private final Path directory;
     private final TreeLoad tree;
@@ -66,9 +67,11 @@ final class StoredTrees {
     private void store(ServerCommand command, @Nullable ServerCommand source) throws IOException, InterruptedException {
         try (ServerSite site = ServerSite.below(directory)) {
             site.set(Map.of("limits.dataBytes", "0", "snapSizeLimitInKb", "-1"));
-            if (!isApache(command)) {
-                site.set(Map.of("snapCount", Integer.toString(Integer.MAX_VALUE)));
-            }
+            // A snapshot that starts during the fill would lack znodes. Apache starts one after at least half of
+            // snapCount,
+            // and has no other trigger here, so its value must remain within reach.
+            int snapCount = isApache(command) ? 2 * tree.fillTransactions() + SPARE_TRANSACTIONS : Integer.MAX_VALUE;
+            site.set(Map.of("snapCount", Integer.toString(snapCount)));
             if (source != null) {
                 linkNewest(of(source), site.data());
             }

@@ -46,9 +46,13 @@ record TreeLoad(TreeShape shape, int znodes) {
         };
     }
 
+    int fillTransactions() {
+        return (znodes - 1) / CREATES_PER_MULTI + 1;
+    }
+
     /** Creates the tree with large multis. */
     void fill(LoadTarget target) throws IOException {
-        send(target, BATCHES, sent -> (long) sent * CREATES_PER_MULTI < znodes, number -> {
+        send(target, BATCHES, sent -> sent < fillTransactions(), number -> {
             int first = number * CREATES_PER_MULTI;
             return RequestFrames.multi(IntStream.range(first, first + Math.min(CREATES_PER_MULTI, znodes - first))
                     .mapToObj(index -> request(Workload.CREATE, index))
