@@ -21,6 +21,7 @@ public final class TreeLoader implements BlockContent {
     private final DataTree tree;
     private final ZnodeStore znodes;
     private final DirectoryCursor directories;
+    private final LeafLoader leafLoader;
 
     /** Used only by the thread that prepares. */
     private final NodeDigest digests = new NodeDigest();
@@ -29,6 +30,7 @@ public final class TreeLoader implements BlockContent {
         this.tree = tree;
         this.znodes = znodes;
         this.directories = new DirectoryCursor(znodes);
+        this.leafLoader = new LeafLoader(znodes);
     }
 
     /** Adopts the salt of a snapshot, so that its siblings fill one child page after another. */
@@ -101,7 +103,7 @@ public final class TreeLoader implements BlockContent {
     private void add(Leaves leaves) {
         ChildTable siblings =
                 directories.children(leaves.parent(), leaves.parent().length());
-        if (siblings == null || !znodes.addLeaves(siblings, leaves)) {
+        if (siblings == null || !leafLoader.add(siblings, leaves)) {
             BlockContent singly = (leaf, data, acl, stat) -> add(leaf, copy(data), acl, stat, 0);
             singly.leaves(leaves);
         }

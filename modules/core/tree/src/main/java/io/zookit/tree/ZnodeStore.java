@@ -7,8 +7,6 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.tree.HeapUsage.Part;
-import io.zookit.wire.LeafRecord;
-import io.zookit.wire.Leaves;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,7 +33,7 @@ final class ZnodeStore {
     final AclTable acls = new AclTable();
 
     /** The heap of the znodes and indexes. The {@link AclTable} counts the ACLs. */
-    private final HeapUsage usage = new HeapUsage();
+    final HeapUsage usage = new HeapUsage();
 
     /** The heap of the ephemeral and container znodes, each counted with its own copy of its ACL. */
     final HeapUsage transientUsage = new HeapUsage();
@@ -289,54 +287,11 @@ final class ZnodeStore {
         return node;
     }
 
-    /**
-     * Adds the leaves of a snapshot during a load.
-     *
-     * @return false if they cannot be packed, in which case none was added
-     */
-    boolean addLeaves(ChildTable table, Leaves added) {
-        AclTable.SharedAcl acl = acls.use(added.acl());
-        if (!leaves.hasRoom(acl, added.count())) {
-            acls.release(acl);
-            return false;
-        }
-        acl.uses += added.count() - 1;
-        byte[] records = added.records();
-        int[] hashes = names.of(added);
-        table.reserve(hashes, usage);
-        long nameBytesBefore = table.nameBytes();
-        int at = 0;
-        for (int hash : hashes) {
-            at += addLeaf(table, added, at, hash, acl);
-        }
-        long contentBytes = records.length - (long) added.count() * LeafRecord.HEADER_BYTES;
-        table.addToTotals(added.count(), contentBytes - (table.nameBytes() - nameBytesBefore));
-        nodeCount += added.count();
-        dataBytes += contentBytes + added.count() * (added.parent().length() + 1L);
-        return true;
-    }
-
-    /** Adds the leaf whose record starts at an offset, and returns the length of the record. */
-    private int addLeaf(ChildTable table, Leaves added, int at, int hash, AclTable.SharedAcl acl) {
-        byte[] records = added.records();
-        int length = LeafRecord.length(records, at);
-        int leafDigest = LeafRecord.digest(records, at);
-        long address = PackedLeaf.copy(table, records, at, length, acl);
-        if (table.page(hash).containsHash(hash)) {
-            String name = PackedLeaf.at(leaves, address).name();
-            if (table.find(name, 0, name.length(), hash) != null) {
-                throw TreeLoader.broken(added, at, "is there twice");
-            }
-        }
-        table.admit(hash, LeafRecord.nameLength(records, at), usage).addLeaf(address, hash);
-        if (!digestEnabled || leafDigest == 0) {
-            PackedLeaf leaf = PackedLeaf.at(leaves, address);
-            leafDigest = digestEnabled ? nodeDigest.of(added.path(at), leaf) : 0;
-            leaf.digest(leafDigest);
-        }
-        digest += Integer.toUnsignedLong(leafDigest);
-        usage.addCell(length - LeafRecord.HEADER_BYTES, 1);
-        return length;
+    /** Adds the leaves that a {@link LeafLoader} has copied to the totals. */
+    void leavesLoaded(int count, long pathAndDataBytes, long digestSum) {
+        nodeCount += count;
+        dataBytes += pathAndDataBytes;
+        digest += digestSum;
     }
 
     /** Creates a znode for a table, or the root, as a packed leaf if possible. */
