@@ -11,6 +11,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.zab.ZabNode;
@@ -135,6 +136,21 @@ class StateTransferTest {
         }
         assertEquals(0, reports.size());
         sent.get(0).writeNext(OUTPUT);
+        assertEquals(1, reports.size());
+    }
+
+    @Test
+    void unreadableLogIsReportedBeforeTheTransferFails() {
+        StorageException corrupt = new CorruptStorageException("wrong checksum");
+        TransactionLog log = of(TransactionLog.class, (method, arguments) -> {
+            throw corrupt;
+        });
+        StorageBridge bridge = new StorageBridge(replica, history, Runnable::run, reports::add);
+        LogSender sender = new LogSender(log, history, bridge, LEARNER, 0, ZXID);
+
+        IOException failed = assertThrows(IOException.class, () -> sender.writeNext(OUTPUT));
+
+        assertEquals(corrupt, failed.getCause());
         assertEquals(1, reports.size());
     }
 

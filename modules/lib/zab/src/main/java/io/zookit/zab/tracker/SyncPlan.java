@@ -77,6 +77,16 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
                 : snapshot(common, history, logTransactionsMax);
     }
 
+    /**
+     * Relaxes this snapshot plan for a learner that has no data and no accepted epoch, so that a recent stored snapshot
+     * saves the wait for a new one. That snapshot must include the epochs before the leader's, because the learner would have to
+     * buffer their transactions.
+     */
+    SyncPlan forNewLearner(long leaderEpoch, History history, long logTransactionsMax) {
+        long inherited = Math.max(1, history.floor(Zxid.of(leaderEpoch, 0)));
+        return snapshot(Math.min(inherited, fromZxid), history, logTransactionsMax);
+    }
+
     /** Returns the plan that sends a snapshot which includes a zxid. */
     static SyncPlan snapshot(long atLeastZxid, History history, long logTransactionsMax) {
         long recent = logTransactionsMax == WHOLE_LOG ? 0 : history.before(logTransactionsMax);

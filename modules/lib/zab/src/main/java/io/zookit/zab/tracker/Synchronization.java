@@ -77,11 +77,7 @@ public final class Synchronization {
         }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (snapshot && learner.isNew() && broadcast.hasBegun()) {
-            // A recent stored snapshot saves the wait for a new one. It must include the earlier epochs, because the
-            // learner would have to buffer their transactions.
-            long inherited = Math.max(1, log.history().floor(Zxid.of(broadcast.epoch(), 0)));
-            plan = SyncPlan.snapshot(
-                    Math.min(inherited, plan.fromZxid()), log.history().upTo(committed), logMax);
+            plan = plan.forNewLearner(broadcast.epoch(), log.history().upTo(committed), logMax);
         }
         if (learner.isObserver() && isAtLimit(snapshot)) {
             learner.throttle();

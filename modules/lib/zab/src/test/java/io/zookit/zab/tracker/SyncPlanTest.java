@@ -51,6 +51,14 @@ class SyncPlanTest {
     }
 
     @Test
+    void newLearnerAcceptsARecentSnapshotThatIncludesTheEarlierEpochs() {
+        SyncPlan newest = SyncPlan.of(0, -1, HISTORY, MEMORY, 100);
+        assertEquals(z(3, 4), newest.forNewLearner(4, HISTORY, 100).fromZxid());
+        assertEquals(z(4, 4), newest.forNewLearner(4, HISTORY, 5).fromZxid());
+        assertEquals(z(4, 9), newest.forNewLearner(5, HISTORY, 100).fromZxid());
+    }
+
+    @Test
     void tooMuchOfTheLogIsASnapshot() {
         assertEquals(new SyncPlan(Source.SNAPSHOT, false, z(3, 2)), SyncPlan.of(z(3, 1), 3, HISTORY, MEMORY, 11));
         assertEquals(new SyncPlan(Source.LOG, false, z(3, 1)), SyncPlan.of(z(3, 1), 3, HISTORY, MEMORY, 12));
