@@ -98,24 +98,15 @@ public final class Recovery {
     }
 
     /**
-     * Recovers the state from the storage.
+     * Recovers the state from the storage. A snapshot that the preloader has loaded is not read again.
      *
      * @throws CorruptStorageException if the history has a gap or its beginning is missing
      * @throws StorageException if a read fails and the readable data is incomplete
      */
-    public Recovered recover() {
-        return recoverFrom(null);
-    }
-
-    /** Like {@link #recover()}, but does not read a snapshot that was loaded while it arrived. */
     public Recovered recover(SnapshotPreloader preloader) {
-        return recoverFrom(preloader.take());
-    }
-
-    private Recovered recoverFrom(@Nullable SnapshotLoad preloaded) {
         long began = clock.monotonicMillis();
         progress.begin(storage.log().lastZxid());
-        Base base = newestValidSnapshot(preloaded);
+        Base base = newestValidSnapshot(preloader.take());
         if (base == null) {
             base = new Base(new DataTree(treeOptions), new SessionTable<>(), 0);
         }

@@ -67,14 +67,7 @@ class RecoveryTest {
         for (long zxid : logged) {
             log.add(zxid);
         }
-        return new Recovery(
-                        storage(newest),
-                        new TreeOptions(true, true),
-                        ServerClock.system(),
-                        new RecoveryProgress(),
-                        Thread::new)
-                .recover()
-                .lastZxid();
+        return recover(storage(newest)).lastZxid();
     }
 
     @Test
@@ -101,14 +94,7 @@ class RecoveryTest {
         znodes = RecoveryApplier.CHANGES_AT_ONCE + 20_000;
         LongStream.rangeClosed(1, znodes).forEach(counter -> log.add(OLDER + counter));
 
-        DataTree tree = new Recovery(
-                        storage(DAMAGED),
-                        new TreeOptions(true, true),
-                        ServerClock.system(),
-                        new RecoveryProgress(),
-                        Thread::new)
-                .recover()
-                .tree();
+        DataTree tree = recover(storage(DAMAGED)).tree();
 
         assertEquals(OLDER + znodes, tree.lastZxid());
         for (int number = 0; number < znodes; number++) {
@@ -157,8 +143,8 @@ class RecoveryTest {
         threads.forEach(thread -> assertDoesNotThrow(() -> thread.join()));
         stored = List.of(OLDER);
 
-        Recovery.Recovered first = recover(preloader);
-        Recovery.Recovered second = recover(preloader);
+        Recovery.Recovered first = recover(storage(DAMAGED), preloader);
+        Recovery.Recovered second = recover(storage(DAMAGED), preloader);
 
         boolean isUsed = transfer == Transfer.COMPLETE;
         assertEquals(isUsed ? count : 1, first.tree().find("/").childCount());
@@ -176,13 +162,13 @@ class RecoveryTest {
         assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
     }
 
-    private Recovery.Recovered recover(SnapshotPreloader preloader) {
+    private static Recovery.Recovered recover(Storage storage) {
+        return recover(storage, new SnapshotPreloader(storage, new TreeOptions(true, true), Thread::new));
+    }
+
+    private static Recovery.Recovered recover(Storage storage, SnapshotPreloader preloader) {
         return new Recovery(
-                        storage(DAMAGED),
-                        new TreeOptions(true, true),
-                        ServerClock.system(),
-                        new RecoveryProgress(),
-                        Thread::new)
+                        storage, new TreeOptions(true, true), ServerClock.system(), new RecoveryProgress(), Thread::new)
                 .recover(preloader);
     }
 
