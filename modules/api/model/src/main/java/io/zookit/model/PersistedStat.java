@@ -1,5 +1,7 @@
 package io.zookit.model;
 
+import java.nio.ByteBuffer;
+
 /**
  * The metadata of a znode as stored in snapshots (ZooKeeper's {@code StatPersisted} record).
  *
@@ -26,6 +28,38 @@ public record PersistedStat(
         int aversion,
         long ephemeralOwner,
         long pzxid) {
+
+    /** The length of the encoded record. */
+    public static final int BYTES = 60;
+
+    /**
+     * Reads the fields in the order of their declaration, which is ZooKeeper's encoding if the buffer is big-endian.
+     *
+     * @throws java.nio.BufferUnderflowException if fewer than {@link #BYTES} bytes remain
+     */
+    public static PersistedStat read(ByteBuffer in) {
+        return new PersistedStat(
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.getInt(),
+                in.getInt(),
+                in.getLong(),
+                in.getLong());
+    }
+
+    /**
+     * Writes the encoding that {@link #read} accepts.
+     *
+     * @throws java.nio.BufferOverflowException if fewer than {@link #BYTES} bytes remain
+     */
+    public void write(ByteBuffer out) {
+        out.putLong(czxid).putLong(mzxid).putLong(ctime).putLong(mtime);
+        out.putInt(version).putInt(cversion).putInt(aversion);
+        out.putLong(ephemeralOwner).putLong(pzxid);
+    }
 
     /** Returns the stat that clients see. The caller supplies the two values that are not stored in this record. */
     public Stat visible(int dataLength, int numChildren) {

@@ -144,16 +144,7 @@ public final class SnapshotDecoder {
         }
         byte[] data = in.readData();
         long aclNumber = in.readLong();
-        PersistedStat stat = new PersistedStat(
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readInt(),
-                in.readInt(),
-                in.readInt(),
-                in.readLong(),
-                in.readLong());
+        PersistedStat stat = in.readStat();
         List<Acl> acl = acls.get(aclNumber);
         if (acl == null) {
             missingAcl.accept(path, aclNumber);

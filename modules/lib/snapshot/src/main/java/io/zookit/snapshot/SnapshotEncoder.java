@@ -67,15 +67,7 @@ public final class SnapshotEncoder {
         out.writeText(path.equals("/") ? SnapshotLayout.ROOT : path);
         out.writeData(data);
         out.writeLong(list);
-        out.writeLong(stat.czxid());
-        out.writeLong(stat.mzxid());
-        out.writeLong(stat.ctime());
-        out.writeLong(stat.mtime());
-        out.writeInt(stat.version());
-        out.writeInt(stat.cversion());
-        out.writeInt(stat.aversion());
-        out.writeLong(stat.ephemeralOwner());
-        out.writeLong(stat.pzxid());
+        out.writeStat(stat);
     }
 
     /** Copies znodes that another encoder has serialized. */

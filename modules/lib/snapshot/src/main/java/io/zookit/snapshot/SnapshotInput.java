@@ -1,5 +1,6 @@
 package io.zookit.snapshot;
 
+import io.zookit.model.PersistedStat;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,6 +74,11 @@ public final class SnapshotInput {
     long readLong() throws IOException {
         require(Long.BYTES);
         return buffer.getLong();
+    }
+
+    PersistedStat readStat() throws IOException {
+        require(PersistedStat.BYTES);
+        return PersistedStat.read(buffer);
     }
 
     /** Reads a string. A null string, which an ACL entry may contain, is read as empty. */

@@ -1,5 +1,6 @@
 package io.zookit.snapshot;
 
+import io.zookit.model.PersistedStat;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -28,6 +29,10 @@ final class SnapshotOutput {
 
     void writeLong(long value) throws IOException {
         room(Long.BYTES).putLong(value);
+    }
+
+    void writeStat(PersistedStat stat) throws IOException {
+        stat.write(room(PersistedStat.BYTES));
     }
 
     void writeText(String text) throws IOException {

@@ -63,16 +63,8 @@ public final class BlockDecoder {
         String name = in.readRequiredString();
         require(name.indexOf('/') < 0 && (parent.isEmpty() || !name.isEmpty()), "a name is invalid");
         List<Acl> acl = acl(in);
-        PersistedStat stat = new PersistedStat(
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readLong(),
-                in.readInt(),
-                in.readInt(),
-                in.readInt(),
-                in.readLong(),
-                in.readLong());
+        require(bytes.remaining() >= PersistedStat.BYTES, "the stat of a znode is truncated");
+        PersistedStat stat = PersistedStat.read(bytes);
         content.node(parent + "/" + name, data(in.readInt(), bytes), acl, stat);
     }
 

@@ -65,15 +65,7 @@ public final class BlockEncoder implements BlockContent {
         begin(NODE);
         block.writeString(path.substring(slash + 1));
         block.writeInt(aclNumber);
-        block.writeLong(stat.czxid());
-        block.writeLong(stat.mzxid());
-        block.writeLong(stat.ctime());
-        block.writeLong(stat.mtime());
-        block.writeInt(stat.version());
-        block.writeInt(stat.cversion());
-        block.writeInt(stat.aversion());
-        block.writeLong(stat.ephemeralOwner());
-        block.writeLong(stat.pzxid());
+        block.writePersistedStat(stat);
         if (data == null) {
             block.writeBuffer(null);
         } else {

@@ -1,6 +1,7 @@
 package io.zookit.wire;
 
 import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
 import io.zookit.model.Stat;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -341,6 +342,12 @@ public final class JuteWriter {
         writeInt(stat.dataLength());
         writeInt(stat.numChildren());
         writeLong(stat.pzxid());
+    }
+
+    void writePersistedStat(PersistedStat stat) {
+        reserve(PersistedStat.BYTES);
+        stat.write(ByteBuffer.wrap(bytes, size, PersistedStat.BYTES));
+        size += PersistedStat.BYTES;
     }
 
     // Kept short, so that the JIT compiler always inlines it.

@@ -172,9 +172,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
         ByteBuffer record = record(
                 1 + Integer.BYTES + pathBytes.length + SnapshotLayout.NODE_FIXED_BYTES + Math.max(0, dataLength));
         record.put(SnapshotLayout.NODE).putInt(pathBytes.length).put(pathBytes).putInt(list);
-        record.putLong(stat.czxid()).putLong(stat.mzxid()).putLong(stat.ctime()).putLong(stat.mtime());
-        record.putInt(stat.version()).putInt(stat.cversion()).putInt(stat.aversion());
-        record.putLong(stat.ephemeralOwner()).putLong(stat.pzxid()).putInt(dataLength);
+        stat.write(record);
+        record.putInt(dataLength);
         if (data != null) {
             record.put(data.duplicate());
         }

@@ -1,5 +1,6 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.model.PersistedStat;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -55,7 +56,7 @@ final class SnapshotLayout {
     static final int PAYLOAD_BYTES_MAX = BLOCK_BYTES_MAX - BLOCK_HEADER_BYTES;
 
     /** Size of the fixed-length fields that follow the path in a NODE record. */
-    static final int NODE_FIXED_BYTES = 4 * Integer.BYTES + 6 * Long.BYTES + Integer.BYTES;
+    static final int NODE_FIXED_BYTES = Integer.BYTES + PersistedStat.BYTES + Integer.BYTES;
 
     /**
      * The offsets of two fields in the MapDB 3.1.0 table header: the page count, which excludes the first page, and the

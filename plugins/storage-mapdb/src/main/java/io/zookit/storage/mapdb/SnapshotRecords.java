@@ -123,26 +123,13 @@ final class SnapshotRecords {
                 throw damaged.apply("a znode refers to ACL " + number + ", which does not exist");
             }
             list = lists.get(number);
-            stat = stat(bytes);
+            stat = PersistedStat.read(bytes);
             data = data(bytes, readOnly);
         } catch (BufferUnderflowException e) {
             throw tooShort();
         }
         nodes++;
         sink.node(path, data, list, stat);
-    }
-
-    private static PersistedStat stat(ByteBuffer bytes) {
-        return new PersistedStat(
-                bytes.getLong(),
-                bytes.getLong(),
-                bytes.getLong(),
-                bytes.getLong(),
-                bytes.getInt(),
-                bytes.getInt(),
-                bytes.getInt(),
-                bytes.getLong(),
-                bytes.getLong());
     }
 
     private @Nullable ByteBuffer data(ByteBuffer bytes, ByteBuffer readOnly) {

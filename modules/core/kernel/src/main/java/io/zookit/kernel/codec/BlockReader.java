@@ -88,16 +88,7 @@ final class BlockReader implements SnapshotSink {
     }
 
     private void readNode(ByteBuffer block) {
-        PersistedStat stat = new PersistedStat(
-                block.getLong(),
-                block.getLong(),
-                block.getLong(),
-                block.getLong(),
-                block.getInt(),
-                block.getInt(),
-                block.getInt(),
-                block.getLong(),
-                block.getLong());
+        PersistedStat stat = PersistedStat.read(block);
         String path = text(block);
         int length = block.getInt();
         sink.node(path, length == -1 ? null : slice(block, length), currentAcl, stat);

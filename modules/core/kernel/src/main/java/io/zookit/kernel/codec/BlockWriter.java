@@ -71,16 +71,7 @@ final class BlockWriter implements SnapshotWriter {
                 put(each.id().id());
             }
         }
-        entry(NODE)
-                .putLong(stat.czxid())
-                .putLong(stat.mzxid())
-                .putLong(stat.ctime())
-                .putLong(stat.mtime())
-                .putInt(stat.version())
-                .putInt(stat.cversion())
-                .putInt(stat.aversion())
-                .putLong(stat.ephemeralOwner())
-                .putLong(stat.pzxid());
+        stat.write(entry(NODE));
         put(path);
         if (data == null) {
             reserve(Integer.BYTES).putInt(-1);
