@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -61,6 +62,28 @@ class ReadOnlyIT {
                 assertEquals("new", text(reader.zk().getData("/a", false, null)));
             }
             assertEquals("rw", left.word("isro"));
+        }
+    }
+
+    @Test
+    void emptyMemberServesNoReadsWhileItSynchronizes() throws Exception {
+        assumeTrue(SlowDisk.isAvailable(), SlowDisk.MISSING);
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory, 3).observer(3).with("readonlymode.enabled=true", "initLimit=1000")) {
+            SlowDisk disk = SlowDisk.install(directory, ensemble.members());
+            Member empty = ensemble.member(3);
+            ensemble.start(3);
+            Waiting.until(() -> empty.mode().equals("read-only"), ensemble::text);
+            disk.setSyncMillis(empty, SlowDisk.STALLED_MILLIS);
+
+            ensemble.start(1);
+            ensemble.start(2);
+            Waiting.until(() -> empty.word("isro").equals("null"), ensemble::text);
+
+            ensemble.member(1).kill();
+            ensemble.member(2).kill();
+            disk.setSyncMillis(empty, SlowDisk.NORMAL_MILLIS);
+            Waiting.until(() -> empty.word("isro").equals("ro"), ensemble::text);
         }
     }
 

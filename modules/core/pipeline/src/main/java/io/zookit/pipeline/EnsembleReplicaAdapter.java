@@ -305,6 +305,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     @Override
     public void electionStarted(String reason) {
         member.elections.started(reason);
+        if (member.readOnly.isEnabled()) {
+            tasks.addAndSchedule(member.roles::electionStarted);
+        }
+    }
+
+    @Override
+    public void synchronizationStarted() {
+        if (member.readOnly.isEnabled()) {
+            tasks.addAndSchedule(member.roles::synchronizationStarted);
+        }
     }
 
     @Override

@@ -237,6 +237,11 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
+    public void synchronizationStarted() {
+        replica.synchronizationStarted();
+    }
+
+    @Override
     public void learnerJoined(long serverId, boolean observer) {
         LOG.info("{} {} has joined and is synchronized", observer ? "Observer" : "Follower", serverId);
     }

@@ -86,6 +86,11 @@ final class Roles implements Transitions {
     }
 
     @Override
+    public void synchronize() {
+        effects.synchronizationStarted();
+    }
+
+    @Override
     public void serve(long epoch) {
         serving = true;
         election.eligibility().restore();

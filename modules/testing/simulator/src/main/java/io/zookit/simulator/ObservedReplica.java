@@ -236,4 +236,9 @@ final class ObservedReplica implements EnsembleReplica {
     public void electionStarted(String reason) {
         shipped.electionStarted(reason);
     }
+
+    @Override
+    public void synchronizationStarted() {
+        shipped.synchronizationStarted();
+    }
 }

@@ -210,6 +210,12 @@ public interface EnsembleReplica extends Replica {
     default void electionStarted(String reason) {}
 
     /**
+     * Reports that a leader with a quorum has accepted this server as a learner. The synchronization ends with
+     * {@link #roleChanged} or, if it fails, with {@link #electionStarted}. Until then, the replica stays out of read-only mode.
+     */
+    default void synchronizationStarted() {}
+
+    /**
      * Reports that the membership assigns a new client address to this server. Existing connections stay open.
      *
      * @param address the new address as {@code host:port}, with an IPv6 host in brackets

@@ -30,9 +30,14 @@ public final class ReadOnlyMode implements TimedTask {
         this.afterMillis = afterMillis;
     }
 
+    /** Returns whether the configuration allows the mode. Any thread may call this method. */
+    public boolean isEnabled() {
+        return afterMillis != EnsembleOptions.NEVER;
+    }
+
     /** Starts the timer, because the server has no leader. */
     void startTimer(long millis) {
-        if (afterMillis != EnsembleOptions.NEVER) {
+        if (isEnabled()) {
             beginMillis = millis + afterMillis;
         }
     }

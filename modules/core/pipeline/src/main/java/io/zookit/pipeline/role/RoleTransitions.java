@@ -35,6 +35,7 @@ public final class RoleTransitions {
     private final Summary unavailableMillis = new Summary();
     private long lookingCount;
     private long sinceMillis;
+    private boolean synchronizing;
 
     public RoleTransitions(
             ServerContext server,
@@ -64,7 +65,23 @@ public final class RoleTransitions {
 
     private void startLeaderWait(long nowMillis) {
         clients.startWait(nowMillis);
-        readOnly.startTimer(nowMillis);
+        if (!synchronizing) {
+            readOnly.startTimer(nowMillis);
+        }
+    }
+
+    /** Suspends read-only mode, because other members have the current state and this one may still be empty. */
+    public void synchronizationStarted() {
+        synchronizing = true;
+        endReadOnly();
+    }
+
+    /** Allows read-only mode again if a synchronization has failed. */
+    public void electionStarted() {
+        if (synchronizing) {
+            synchronizing = false;
+            readOnly.startTimer(clock.monotonicMillis());
+        }
     }
 
     /** Returns when the current role or election began, in milliseconds of the monotonic clock. */
@@ -90,6 +107,7 @@ public final class RoleTransitions {
      *     empty without fencing
      */
     public void begin(Role next, long epoch, long committedZxid, OptionalLong previousEpoch) {
+        synchronizing = false;
         endReadOnly();
         long nowMillis = clock.monotonicMillis();
         unavailableMillis.add(nowMillis - sinceMillis);

@@ -55,7 +55,11 @@ class RoleTransitionsTest {
     }
 
     static RoleTransitions transitions(PipelineFixture fixture, ConnectionRetention retention) {
+        return transitions(fixture, retention, new ReadOnlyMode(fixture.role, EnsembleOptions.NEVER));
+    }
 
+    private static RoleTransitions transitions(
+            PipelineFixture fixture, ConnectionRetention retention, ReadOnlyMode readOnly) {
         ContainerReaper reaper =
                 new ContainerReaper(fixture.server, fixture.proposals, fixture.propose, new ReaperPolicy(60_000, 1, 0));
         return new RoleTransitions(
@@ -68,7 +72,7 @@ class RoleTransitionsTest {
                 fixture.sessions,
                 retention,
                 reaper,
-                new ReadOnlyMode(fixture.role, EnsembleOptions.NEVER));
+                readOnly);
     }
 
     /** Starts a role with session fencing, in the epoch directly after the previous one. */
@@ -343,5 +347,25 @@ class RoleTransitionsTest {
         assertEquals(
                 code, Objects.requireNonNull(client.connection.queue().first()).code());
         assertSame(client.connection, fixture.runQueue.beginTurn());
+    }
+
+    @Test
+    void readOnlyModeIsSuspendedDuringASynchronization() {
+        transitions.end(0, 0, () -> {});
+        ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
+        RoleTransitions learner = transitions(fixture, retention, readOnly);
+        long later = Long.MAX_VALUE - 1;
+        readOnly.run(later);
+        assertTrue(fixture.role.readsOnly());
+
+        learner.synchronizationStarted();
+        assertFalse(fixture.role.readsOnly());
+        learner.prepareForReload();
+        readOnly.run(later);
+        assertFalse(fixture.role.readsOnly());
+
+        learner.electionStarted();
+        readOnly.run(later);
+        assertTrue(fixture.role.readsOnly());
     }
 }

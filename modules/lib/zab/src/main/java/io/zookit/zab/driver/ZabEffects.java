@@ -176,6 +176,9 @@ public interface ZabEffects {
     /** Reports why this server starts an election. Precedes the {@link #roleChanged} that ends a serving role. */
     default void electionStarted(String reason) {}
 
+    /** Reports on a learner that the leader's epoch has arrived. A serving role or {@link #electionStarted} follows. */
+    default void synchronizationStarted() {}
+
     /** Reports on the leader that a follower or an observer has started serving. */
     default void learnerJoined(long serverId, boolean observer) {}
 

@@ -152,6 +152,7 @@ final class Handshake {
         } else {
             step = Step.CHOSEN;
             epoch = info.epoch();
+            transitions.synchronize();
             link.supervised(directory.supervises() && (info.protocolVersion() & LearnerInfo.SUPERVISION) != 0);
             if (link.isSupervised()) {
                 link.send(new QuorumMessage.MemberUpdate(directory.own()));

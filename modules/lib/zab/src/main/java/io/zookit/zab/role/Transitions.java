@@ -10,6 +10,9 @@ public interface Transitions {
     /** Ends the election, and leads, follows or observes. */
     void elected(long leader);
 
+    /** Starts a learner's synchronization with a leader that has a quorum. */
+    void synchronize();
+
     /** Starts serving in the current role. At this point the server has the history of a quorum. */
     void serve(long epoch);
 
