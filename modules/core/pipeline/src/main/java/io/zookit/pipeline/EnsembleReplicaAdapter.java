@@ -305,15 +305,22 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     @Override
     public void electionStarted(String reason) {
         member.elections.started(reason);
-        if (member.readOnly.isEnabled()) {
-            tasks.addAndSchedule(member.roles::electionStarted);
-        }
+        updateReadOnlyMode(member.roles::electionStarted);
     }
 
     @Override
     public void synchronizationStarted() {
+        updateReadOnlyMode(member.roles::synchronizationStarted);
+    }
+
+    @Override
+    public void dataIncomplete() {
+        updateReadOnlyMode(member.roles::dataIncomplete);
+    }
+
+    private void updateReadOnlyMode(Runnable update) {
         if (member.readOnly.isEnabled()) {
-            tasks.addAndSchedule(member.roles::synchronizationStarted);
+            tasks.addAndSchedule(update);
         }
     }
 

@@ -265,11 +265,13 @@ final class EffectDispatcher implements ZabEffects {
     @Override
     public void abstains(long serverId) {
         missing.abstains(serverId);
+        replica.dataIncomplete();
     }
 
     @Override
     public void awaitsRest() {
         missing.awaitsRest();
+        replica.dataIncomplete();
     }
 
     @Override

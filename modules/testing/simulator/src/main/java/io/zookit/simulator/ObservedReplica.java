@@ -241,4 +241,9 @@ final class ObservedReplica implements EnsembleReplica {
     public void synchronizationStarted() {
         shipped.synchronizationStarted();
     }
+
+    @Override
+    public void dataIncomplete() {
+        shipped.dataIncomplete();
+    }
 }

@@ -216,6 +216,12 @@ public interface EnsembleReplica extends Replica {
     default void synchronizationStarted() {}
 
     /**
+     * Reports that this server has lost its data or has received only part of it. The replica stays out of read-only mode until
+     * its next role.
+     */
+    default void dataIncomplete() {}
+
+    /**
      * Reports that the membership assigns a new client address to this server. Existing connections stay open.
      *
      * @param address the new address as {@code host:port}, with an IPv6 host in brackets

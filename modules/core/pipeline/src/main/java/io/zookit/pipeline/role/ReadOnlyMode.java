@@ -67,6 +67,9 @@ public final class ReadOnlyMode implements TimedTask {
         boolean begun = role.readsOnly();
         role.readOnly(false);
         beginMillis = Long.MAX_VALUE;
+        if (begun) {
+            LOG.info("Leaving read-only mode");
+        }
         return begun;
     }
 }

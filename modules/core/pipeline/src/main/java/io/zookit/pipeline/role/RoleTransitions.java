@@ -36,6 +36,7 @@ public final class RoleTransitions {
     private long lookingCount;
     private long sinceMillis;
     private boolean synchronizing;
+    private boolean incomplete;
 
     public RoleTransitions(
             ServerContext server,
@@ -65,7 +66,11 @@ public final class RoleTransitions {
 
     private void startLeaderWait(long nowMillis) {
         clients.startWait(nowMillis);
-        if (!synchronizing) {
+        startReadOnlyTimer(nowMillis);
+    }
+
+    private void startReadOnlyTimer(long nowMillis) {
+        if (!synchronizing && !incomplete) {
             readOnly.startTimer(nowMillis);
         }
     }
@@ -76,11 +81,17 @@ public final class RoleTransitions {
         endReadOnly();
     }
 
+    /** Suspends read-only mode until the next role, because clients would take missing znodes for deleted ones. */
+    public void dataIncomplete() {
+        incomplete = true;
+        endReadOnly();
+    }
+
     /** Allows read-only mode again if a synchronization has failed. */
     public void electionStarted() {
         if (synchronizing) {
             synchronizing = false;
-            readOnly.startTimer(clock.monotonicMillis());
+            startReadOnlyTimer(clock.monotonicMillis());
         }
     }
 
@@ -107,6 +118,7 @@ public final class RoleTransitions {
      *     empty without fencing
      */
     public void begin(Role next, long epoch, long committedZxid, OptionalLong previousEpoch) {
+        incomplete = false;
         synchronizing = false;
         endReadOnly();
         long nowMillis = clock.monotonicMillis();

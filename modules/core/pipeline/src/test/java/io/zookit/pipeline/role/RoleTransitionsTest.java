@@ -368,4 +368,25 @@ class RoleTransitionsTest {
         readOnly.run(later);
         assertTrue(fixture.role.readsOnly());
     }
+
+    @Test
+    void incompleteDataSuspendsReadOnlyModeUntilTheNextRole() {
+        transitions.end(0, 0, () -> {});
+        ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
+        RoleTransitions learner = transitions(fixture, retention, readOnly);
+        long later = Long.MAX_VALUE - 1;
+        readOnly.run(later);
+
+        learner.dataIncomplete();
+        assertFalse(fixture.role.readsOnly());
+        learner.synchronizationStarted();
+        learner.electionStarted();
+        readOnly.run(later);
+        assertFalse(fixture.role.readsOnly());
+
+        learner.begin(Role.FOLLOWING, 9, 0, OptionalLong.empty());
+        learner.end(0, 0, () -> {});
+        readOnly.run(later);
+        assertTrue(fixture.role.readsOnly());
+    }
 }
