@@ -68,8 +68,7 @@ final class StoredTrees {
         try (ServerSite site = ServerSite.below(directory)) {
             site.set(Map.of("limits.dataBytes", "0", "snapSizeLimitInKb", "-1"));
             // A snapshot that starts during the fill would lack znodes. Apache starts one after at least half of
-            // snapCount,
-            // and has no other trigger here, so its value must remain within reach.
+            // snapCount, and has no other trigger here, so its value must remain within reach.
             int snapCount = isApache(command) ? 2 * tree.fillTransactions() + SPARE_TRANSACTIONS : Integer.MAX_VALUE;
             site.set(Map.of("snapCount", Integer.toString(snapCount)));
             if (source != null) {
