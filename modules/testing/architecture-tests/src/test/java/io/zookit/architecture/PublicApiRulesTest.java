@@ -16,7 +16,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PublicApiRulesTest {
     /** Reason: programs and plugins that were compiled against a release must keep working. */
     @ParameterizedTest
-    @ValueSource(strings = {"model", "spi", "disk", "tck", "config", "kernel", "server", "junit", "client", "recipes"})
+    @ValueSource(
+            strings = {
+                "model",
+                "spi",
+                "disk",
+                "tck",
+                "config",
+                "kernel",
+                "server",
+                "junit",
+                "test-server",
+                "client",
+                "recipes"
+            })
     void publicModuleIsCompatibleWithItsReleases(String module) throws Exception {
         Path file = Path.of("released-api", module + ".txt");
         Contracts released = Contracts.parse(Files.readString(file));
