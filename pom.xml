@@ -489,9 +489,7 @@
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
                         <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-                        <excludes>
-                            <exclude>${zookit.excludedTests}</exclude>
-                        </excludes>
+                        <excludedGroups>${zookit.excludedTags}</excludedGroups>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -658,20 +656,7 @@
                 </property>
             </activation>
             <properties>
-                <!-- The slowest classes. The first pattern is Surefire's default, for nested classes. -->
-                <zookit.excludedTests>
-                    **/*$*,
-                    MutantsTest, RecipeSimulationTest, KeeperSimulationTest, AvailabilitySimulationTest, ExplorerTest,
-                    GatewaySimulationTest, BlockSimulationTest, EachStepTest, recipes/FaultsTest, ZookitEnsembleTest,
-                    KeyMatrixTest, KeyFormsTest, netty/SecureConnectionTest, UnixSocketTest,
-                    StorageFilesTest, StorageFilesContractTest,
-                    EnsembleOnDiskTest, SecureLinksTest,
-                    server/LocalSessionsTest, BlockingPluginsTest, SettingFilesTest, RecoveryModelTest,
-                    FailoverSimulationTest, zab/ClusterTest, EnsembleInMemoryTest, KeeperEnsembleTest,
-                    junit/FaultsTest, EnsembleLifecycleTest, SettingWordsTest, CoverageFuzzTest, LiveServerFuzzTest,
-                    TreeLoaderTest, DeepTreeTest, mapdb/CrashTest, StorageContractsTest, cli/HistoryTest, BackupCaptureTest,
-                    PluginDirectoriesTest, NioTransportTest, client/SecureConnectionTest, LocalIssuerTest
-                </zookit.excludedTests>
+                <zookit.excludedTags>slow</zookit.excludedTags>
                 <!-- Any other integration test runs only in the full tier. -->
                 <zookit.includedITs>
                     LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT
@@ -687,11 +672,23 @@
                 <zookit.differential.together>false</zookit.differential.together>
             </properties>
         </profile>
+        <!-- A test that -Dtest selects runs even if it is slow. -->
+        <profile>
+            <id>selected-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <zookit.excludedTags/>
+            </properties>
+        </profile>
         <!-- mvn verify -Pfull: all tests and checks. -->
         <profile>
             <id>full</id>
             <properties>
-                <zookit.excludedTests>**/*$*</zookit.excludedTests>
+                <zookit.excludedTags/>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
                 <zookit.jitLevel>4</zookit.jitLevel>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
@@ -770,7 +767,7 @@
         <profile>
             <id>soak</id>
             <properties>
-                <zookit.excludedTests>**/*$*</zookit.excludedTests>
+                <zookit.excludedTags/>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
                 <zookit.jitLevel>4</zookit.jitLevel>
                 <zookit.sim.seeds>1500</zookit.sim.seeds>

@@ -117,7 +117,7 @@
                     </systemPropertyVariables>
                     <excludes>
                         <exclude>**/CoverageFuzzTest.java</exclude>
-                        <exclude>${zookit.excludedTests}</exclude>
+                        <exclude>**/*$*</exclude>
                     </excludes>
                 </configuration>
                 <executions>
@@ -133,7 +133,7 @@
                                 <include>**/CoverageFuzzTest.java</include>
                             </includes>
                             <excludes combine.self="override">
-                                <exclude>${zookit.excludedTests}</exclude>
+                                <exclude>**/*$*</exclude>
                             </excludes>
                         </configuration>
                     </execution>

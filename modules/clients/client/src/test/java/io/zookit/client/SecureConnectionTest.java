@@ -26,12 +26,14 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client by TLS, with a server on the loopback address. */
 @Timeout(60)
+@Tag("slow")
 class SecureConnectionTest {
     private static final int CONNECT_PATIENCE = 100;
 

@@ -27,11 +27,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two clients use a recipe, and one of them loses its connection, or its session with it, at each of its requests in turn. */
+@Tag("slow")
 class EachStepTest {
     private static final int STEPS_MAX = 24;
     /** Only what has failed takes so long. */

@@ -26,10 +26,12 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one client leaves to the others when its answers are lost, its thread is interrupted, or its server refuses a request. */
+@Tag("slow")
 class FaultsTest {
     /** Only what has failed takes so long. */
     private static final Duration LONG = Duration.ofSeconds(30);

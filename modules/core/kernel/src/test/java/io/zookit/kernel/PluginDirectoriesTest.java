@@ -19,12 +19,14 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plugins in directories, and every message about what can be wrong with them. */
+@Tag("slow")
 class PluginDirectoriesTest {
     private static final String BASE = "dataDir=/data\nclientPort=0\nplugin.auth=world\n";
 

@@ -24,12 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plugin that does not come back to a running server: the log says which, where, and what waits for it. */
 @Timeout(120)
+@Tag("slow")
 class BlockingPluginsTest {
     private static final Acl SLOW = new Acl(Permissions.ALL, new Id("slow", "x"));
 

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ClickHouse Keeper's operations in an ensemble whose members fail, or lack the plugin. */
+@Tag("slow")
 class KeeperEnsembleTest {
 
     @TempDir

@@ -13,10 +13,12 @@ import io.zookit.wire.JuteWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sessions that one server of three knows, as their clients see them. */
+@Tag("slow")
 class LocalSessionsTest {
     private static final int PERSISTENT = 0;
     private static final int EPHEMERAL = 1;

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Traversals of trees whose full paths take far more memory than the tree itself. */
+@Tag("slow")
 class DeepTreeTest extends DataTreeFixture {
     private static final int DEPTH = 300;
     private static final String LEVEL = "/" + "d".repeat(600);

@@ -18,10 +18,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class TreeLoaderTest {
     private static final PersistedStat STAT = new PersistedStat(3, 4, 5, 6, 7, 8, 9, 0, 10);
     private static final PersistedStat LEAF = new PersistedStat(3, 4, 5, 6, 7, 0, 0, 0, 3);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Loads files that {@code openssl} 3 and {@code keytool} generate. Each file either completes a mutual TLS handshake, or is rejected with
  * its cause. If the error suggests a conversion, the test runs that command and loads the result.
  */
+@Tag("slow")
 class KeyMatrixTest {
     private static final String PASSWORD = "hunter2";
     private static final String PASS = "pass:" + PASSWORD;

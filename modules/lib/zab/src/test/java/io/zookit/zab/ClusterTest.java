@@ -13,9 +13,11 @@ import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole ensembles in one thread. */
+@Tag("slow")
 class ClusterTest {
     private static final ZabSettings SETTINGS =
             ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5).withHistory(8, 1 << 20, 20);

@@ -116,11 +116,10 @@ class ReactorRulesTest {
                 .filter(profile -> text(profile, "id").equals("quick"))
                 .findFirst()
                 .orElseThrow();
-        String names = text(quick, "properties", "zookit.excludedTests") + ","
-                + text(quick, "properties", "zookit.includedITs");
+        String names = text(quick, "properties", "zookit.includedITs");
         for (String name : names.split("\\s*,\\s*", -1)) {
             assertTrue(
-                    name.contains("*") || sources.stream().anyMatch(file -> file.endsWith("/" + name + ".java")),
+                    sources.stream().anyMatch(file -> file.endsWith("/" + name + ".java")),
                     "The profile quick in pom.xml names a test that does not exist: " + name);
         }
     }

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole configuration files with all that is found in published ones, as both servers take them. */
+@Tag("slow")
 class SettingFilesTest {
     /** The keys whose defaults differ intentionally (see docs/reference/compatibility.md). No test file sets them. */
     private static final Set<String> OTHER_DEFAULTS =

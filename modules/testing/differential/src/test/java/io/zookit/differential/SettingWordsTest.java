@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every switch and every number of the configuration, with every word that people write, as both servers take it. */
+@Tag("slow")
 class SettingWordsTest {
     private static final List<String> WORDS = List.of(
             "true",

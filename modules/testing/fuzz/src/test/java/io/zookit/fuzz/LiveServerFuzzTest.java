@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server that gets many malformed frames over loopback: a good client works all the time, and when it is over nothing is left of
  * it, neither connections nor files nor memory.
  */
+@Tag("slow")
 class LiveServerFuzzTest {
     private static final int CONNECTIONS = 8;
     /** Rounds of each connection between two looks at the good client. */

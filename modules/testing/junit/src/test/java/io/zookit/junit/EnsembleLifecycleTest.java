@@ -18,9 +18,11 @@ import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When ensembles begin and end, and what is declared about them. */
+@Tag("slow")
 class EnsembleLifecycleTest {
     private final ZookitEnsemble memory = ZookitEnsemble.of(3);
     private final ZookitEnsemble disk = ZookitEnsemble.of(2).onDisk();

@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a test can do to its server, seen by Apache's client. */
+@Tag("slow")
 class FaultsTest {
     @RegisterExtension
     static final ZookitExtension ZOOKIT = ZookitExtension.standalone();

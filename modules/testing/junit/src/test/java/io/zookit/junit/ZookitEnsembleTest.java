@@ -12,10 +12,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a test can do to an ensemble, seen by Apache's client. */
+@Tag("slow")
 class ZookitEnsembleTest {
     @RegisterExtension
     static final ZookitEnsemble ZOOKIT = ZookitEnsemble.of(3);

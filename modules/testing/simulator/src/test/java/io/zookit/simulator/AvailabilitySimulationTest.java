@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs seeds with local sessions, read-only mode and emulated Apache members, each of which ends with a single fault
  * that clients must survive.
  */
+@Tag("slow")
 class AvailabilitySimulationTest {
     private static final int STEPS = 8_000;
     private static final int SEEDS = 60;

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs seeds in which servers store snapshots as blocks, and verifies that blocks are written and transferred. */
+@Tag("slow")
 class BlockSimulationTest {
     private static final int STEPS = 8_000;
     private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");

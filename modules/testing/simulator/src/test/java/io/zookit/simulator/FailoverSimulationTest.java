@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs seeds whose servers have heartbeats and transfer the leadership. All invariants apply, including those of leases and locks. */
+@Tag("slow")
 class FailoverSimulationTest {
     private static final int STEPS = 8_000;
     private static final int SEEDS = 60;

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs seeds whose clients connect through gateways, and verifies that sessions move instead of merely being disconnected. */
+@Tag("slow")
 class GatewaySimulationTest {
     private static final int STEPS = 8_000;
     private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs seeds whose clients use ClickHouse Keeper's operations, and verifies that every outcome of each operation occurs. */
+@Tag("slow")
 class KeeperSimulationTest {
     private static final int STEPS = 8_000;
     private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");

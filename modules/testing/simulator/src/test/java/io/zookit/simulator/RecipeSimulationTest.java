@@ -7,9 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the seeds in which the shipped recipes take part. {@link SimulationTest} and {@link SoakTest} include more of them. */
+@Tag("slow")
 class RecipeSimulationTest {
     private static final int STEPS = 8_000;
 

@@ -16,10 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups beside clients that write at every moment, in the order that a seed decides. */
+@Tag("slow")
 class BackupCaptureTest {
     private static final int STEPS_MAX = 2_000_000;
 

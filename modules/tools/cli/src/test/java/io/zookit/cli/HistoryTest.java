@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The history engine on the files of both disk storages, while the storage is open. */
 @ParameterizedClass
 @ValueSource(strings = {"mapdb", "files"})
+@Tag("slow")
 final class HistoryTest {
     private static final QueryLimits LIMITS = new QueryLimits(1 << 26, "", () -> {});
 

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * purges, gaps and a log that lags, and the writes of other clients between any two requests of the recovery.
  * {@code -Dzookit.recovery.seeds} sets the number of seeds.
  */
+@Tag("slow")
 final class RecoveryModelTest {
     private static final String TOP = "/app";
 

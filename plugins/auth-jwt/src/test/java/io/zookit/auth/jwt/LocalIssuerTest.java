@@ -35,10 +35,12 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests against an issuer on loopback that, like the Kubernetes API server, has its own CA and requires a bearer token. */
+@Tag("slow")
 class LocalIssuerTest {
     private static final String PASSWORD = "password";
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 0);

@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that talk to each other by TLS, and what others can do at their ports. */
 @Timeout(120)
+@Tag("slow")
 class SecureLinksTest {
     /** As many as wait at a port at a time, and as many again. */
     private static final int INTRUDERS = 130;

@@ -7,9 +7,11 @@ import io.zookit.tck.StorageFixture;
 import io.zookit.tck.ValueStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the storage contracts through the codec, on both standard storages. */
+@Tag("slow")
 class StorageContractsTest {
     @TempDir
     Path directory;

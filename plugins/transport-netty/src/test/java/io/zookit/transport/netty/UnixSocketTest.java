@@ -10,9 +10,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract holds for clients that do not come by TCP, too. */
+@Tag("slow")
 class UnixSocketTest extends TransportContract {
     @TempDir
     Path directory = Path.of("");
