@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 public final class CorruptStorageException extends StorageException {
     private static final long serialVersionUID = 1L;
 
-    /** @param message the file, the offset, the expected content and the recovery options */
+    /** @param message the file, the offset and the problem; the server adds the remedy */
     public CorruptStorageException(String message) {
         this(message, null);
     }
 
     /**
-     * @param message the file, the offset, the expected content and the recovery options
+     * @param message the file, the offset and the problem; the server adds the remedy
      * @param cause the underlying exception, or {@code null} if there is none
      */
     public CorruptStorageException(String message, @Nullable Throwable cause) {

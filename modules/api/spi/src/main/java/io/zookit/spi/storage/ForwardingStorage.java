@@ -60,6 +60,11 @@ public interface ForwardingStorage extends Storage {
     }
 
     @Override
+    default Optional<Storage> readOnlyView() {
+        return wrapped().readOnlyView();
+    }
+
+    @Override
     default Optional<StorageInventory> inventory() {
         return wrapped().inventory();
     }

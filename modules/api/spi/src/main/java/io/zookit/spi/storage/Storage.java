@@ -18,7 +18,7 @@ public interface Storage extends AutoCloseable {
      * end of the log is truncated and reported in {@link #repairs}. Called once, before any other method.
      *
      * @throws CorruptStorageException if durable data is corrupt; the message gives the file, the offset and the
-     *     recovery options
+     *     problem
      * @throws StorageException if the files cannot be read, written or locked
      */
     void open();
@@ -76,6 +76,24 @@ public interface Storage extends AutoCloseable {
      * reads the history through {@link #log} and {@link #snapshots}, and tools open a copy of the {@link #paths}.
      */
     default Optional<StorageArchive> archive() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a new, unopened storage on the same files that takes no lock, and changes and creates no file. May be
+     * called whether or not this storage is open, also while a server in this or another process writes to the files.
+     * Empty by default.
+     *
+     * <p>The view's {@link #open} and its reads succeed or fail as they would after a restart, and {@link #repairs} lists
+     * what a restart would repair. An unfinished write is the end of the log, and missing directories are an empty
+     * storage. The log includes at least the records that were durable before {@code open} was called. Concurrent
+     * appends and rolls never cause an exception; a concurrent purge or truncation may, and the caller then retries with
+     * a new view.
+     *
+     * <p>Only the methods that read may be called. The view starts no thread and logs nothing. The caller must close it,
+     * which does not affect this storage.
+     */
+    default Optional<Storage> readOnlyView() {
         return Optional.empty();
     }
 

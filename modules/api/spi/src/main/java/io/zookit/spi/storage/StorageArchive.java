@@ -39,6 +39,14 @@ public interface StorageArchive {
     SnapshotStore snapshots();
 
     /**
+     * Returns the values, which are readable even if {@link Storage#open} fails because other data is corrupt. Only
+     * {@link ValueStore#get} may be called. Empty by default.
+     */
+    default Optional<ValueStore> values() {
+        return Optional.empty();
+    }
+
+    /**
      * Lists the log files, oldest first, including {@linkplain TransactionLog#retire retired} ones. Only the last one
      * may still grow.
      *

@@ -14,6 +14,14 @@ public interface TransactionLog {
     /** Returns the zxid of the oldest record, or 0 if the log is empty. */
     long firstZxid();
 
+    /**
+     * Returns the zxid of the record that directly preceded the oldest record, or 0 if it is unknown, as by default.
+     * Recovery refuses a snapshot that is older than this zxid, so the result must never be too high. Thread-safe.
+     */
+    default long precedingZxid() {
+        return 0;
+    }
+
     /** Returns the zxid of the newest durable record, or 0 if the log is empty. */
     long lastZxid();
 

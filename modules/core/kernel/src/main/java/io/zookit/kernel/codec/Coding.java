@@ -28,10 +28,7 @@ record Coding(StorageCodec codec, Supplier<String> location) {
     }
 
     CorruptStorageException corrupt(String unit, String reason, @Nullable Throwable cause) {
-        return new CorruptStorageException(
-                location.get() + ": " + unit + " is corrupt: " + reason
-                        + ". Restore it from a backup, or resynchronize this member",
-                cause);
+        return new CorruptStorageException(location.get() + ": " + unit + " is corrupt: " + reason, cause);
     }
 
     static byte[] bytes(ByteBuffer buffer) {

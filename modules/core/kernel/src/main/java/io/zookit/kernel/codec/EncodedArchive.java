@@ -3,12 +3,18 @@ package io.zookit.kernel.codec;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
 /** Decodes the archive of a storage. It offers no indexes, because they would hold znode paths that bypass the codec. */
-record EncodedArchive(StorageArchive stored, Coding coding) implements StorageArchive {
+record EncodedArchive(StorageArchive stored, Coding coding, String codecId) implements StorageArchive {
+    @Override
+    public Optional<ValueStore> values() {
+        return stored.values().map(values -> new EncodedValues(values, coding, codecId));
+    }
+
     @Override
     public EncodedSnapshots snapshots() {
         return new EncodedSnapshots(stored.snapshots(), coding);

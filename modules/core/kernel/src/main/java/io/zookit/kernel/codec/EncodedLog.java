@@ -48,6 +48,11 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
     }
 
     @Override
+    public long precedingZxid() {
+        return stored.precedingZxid();
+    }
+
+    @Override
     public long lastZxid() {
         return stored.lastZxid();
     }

@@ -1,5 +1,6 @@
 package io.zookit.kernel.codec;
 
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -35,7 +36,16 @@ record EncodedSnapshots(SnapshotStore stored, Coding coding) implements Snapshot
 
     @Override
     public void read(long zxid, SnapshotSink sink) {
-        stored.read(zxid, new BlockReader(sink, coding, zxid));
+        try {
+            stored.read(zxid, new BlockReader(sink, coding, zxid));
+        } catch (CorruptStorageException corrupt) {
+            throw corrupt;
+        } catch (StorageException undecodable) {
+            // A storage may verify its checksum last, and a corrupt block can look like one with an unknown key.
+            throw SnapshotStore.verify(stored, zxid, () -> {})
+                    .filter(CorruptStorageException.class::isInstance)
+                    .orElse(undecodable);
+        }
     }
 
     @Override

@@ -10,8 +10,10 @@ import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,19 +25,30 @@ public final class EncodedStorage implements Storage {
     private final Storage stored;
     private final String codecId;
     private final Coding coding;
+    /** The storage of which this one is a read-only view, and with which it shares the codec. */
+    private final @Nullable EncodedStorage original;
+
+    private final List<String> repairs = new ArrayList<>();
     private boolean codecOpen;
     private volatile @Nullable Parts parts;
 
     private record Parts(TransactionLog log, SnapshotStore snapshots, ValueStore values) {}
 
     public EncodedStorage(Storage stored, String codecId, StorageCodec codec) {
+        this(stored, codecId, codec, null);
+    }
+
+    private EncodedStorage(Storage stored, String codecId, StorageCodec codec, @Nullable EncodedStorage original) {
+        this.original = original;
         this.stored = stored;
         this.codecId = codecId;
         this.coding = new Coding(codec, stored::location);
     }
 
     private synchronized void openCodec() {
-        if (!codecOpen) {
+        if (original != null) {
+            original.openCodec();
+        } else if (!codecOpen) {
             coding.codec().open();
             codecOpen = true;
         }
@@ -50,10 +63,13 @@ public final class EncodedStorage implements Storage {
         try (LogReader oldest = log.read(-1)) {
             oldest.next();
         } catch (CorruptStorageException corrupt) {
-            LOG.warn("The oldest log record is unreadable: {}", corrupt.getMessage());
+            if (original == null) {
+                LOG.warn("The oldest log record is unreadable: {}", corrupt.getMessage());
+            }
         }
         EncodedValues values = new EncodedValues(stored.values(), coding, codecId);
-        if (values.open()) {
+        values.readCatalog(repairs);
+        if (original == null && values.updateOutdated()) {
             // Once the log has started a new file, a purge can remove all records of the previous key.
             log.roll();
         }
@@ -86,7 +102,12 @@ public final class EncodedStorage implements Storage {
     @Override
     public Optional<StorageArchive> archive() {
         openCodec();
-        return stored.archive().map(archive -> new EncodedArchive(archive, coding));
+        return stored.archive().map(archive -> new EncodedArchive(archive, coding, codecId));
+    }
+
+    @Override
+    public Optional<Storage> readOnlyView() {
+        return stored.readOnlyView().map(view -> new EncodedStorage(view, codecId, coding.codec(), this));
     }
 
     @Override
@@ -99,7 +120,7 @@ public final class EncodedStorage implements Storage {
 
     @Override
     public List<String> repairs() {
-        return stored.repairs();
+        return Stream.concat(stored.repairs().stream(), repairs.stream()).toList();
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.zookit.kernel.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ final class EncodedValues implements ValueStore {
     private final String catalogName;
     private final String overflowPrefix;
     private final Set<String> names = new TreeSet<>();
+    private boolean maintainsCatalog;
 
     /** @param codecId distinguishes the values of several codecs on one storage */
     EncodedValues(ValueStore stored, Coding coding, String codecId) {
@@ -37,27 +40,60 @@ final class EncodedValues implements ValueStore {
         overflowPrefix = letters + "Overflow";
     }
 
-    /** Reads the catalog, which fails with a wrong key, and updates outdated values. Returns whether there were any. */
-    synchronized boolean open() {
-        byte[] catalog = get(catalogName);
-        if (catalog != null) {
-            new String(catalog, UTF_8).lines().forEach(names::add);
+    /**
+     * Reads the catalog, which fails with a wrong key. A corrupt catalog is not replaced here, because nothing has shown
+     * yet that the key is the right one.
+     */
+    synchronized void readCatalog(List<String> repairs) {
+        try {
+            byte[] catalog = get(catalogName);
+            if (catalog != null) {
+                new String(catalog, UTF_8).lines().forEach(names::add);
+            }
+        } catch (CorruptStorageException corrupt) {
+            repairs.add(corrupt.getMessage() + "; the catalog is rebuilt as the values are used");
         }
+    }
+
+    /**
+     * Updates outdated values, and returns whether there were any. From now on, reading a value that the catalog has
+     * lost adds it again.
+     */
+    synchronized boolean updateOutdated() {
+        maintainsCatalog = true;
         boolean outdated = false;
         for (String name : Stream.concat(names.stream(), Stream.of(catalogName)).toList()) {
-            byte[] encoded = read(name);
-            if (encoded != null && coding.codec().isOutdated(encoded)) {
-                write(name, decode(name, encoded));
-                outdated = true;
-            }
+            outdated |= update(name);
         }
         return outdated;
+    }
+
+    private boolean update(String name) {
+        try {
+            byte[] encoded = read(name);
+            if (encoded == null || !coding.codec().isOutdated(encoded)) {
+                return false;
+            }
+            write(name, decode(name, encoded));
+            return true;
+        } catch (CorruptStorageException corrupt) {
+            // The caller that needs the value gets this exception, and decides what the loss means.
+            return false;
+        }
     }
 
     @Override
     public synchronized byte @Nullable [] get(String name) {
         byte[] encoded = read(name);
-        return encoded == null ? null : decode(name, encoded);
+        if (encoded == null) {
+            return null;
+        }
+        byte[] value = decode(name, encoded);
+        if (maintainsCatalog && !names.contains(name)) {
+            addToCatalog(name);
+            update(name);
+        }
+        return value;
     }
 
     @Override
@@ -66,10 +102,23 @@ final class EncodedValues implements ValueStore {
             throw new IllegalArgumentException("a value has a name of letters and at most 64 KiB: " + name);
         }
         if (!names.contains(name)) {
-            write(catalogName, (name + "\n" + String.join("\n", names)).getBytes(UTF_8));
-            names.add(name);
+            addToCatalog(name);
         }
         write(name, value);
+    }
+
+    private void addToCatalog(String name) {
+        write(catalogName, (name + "\n" + String.join("\n", names)).getBytes(UTF_8));
+        names.add(name);
+    }
+
+    private byte freeSlot(String name) {
+        try {
+            byte[] previous = stored.get(name);
+            return (byte) (previous != null && previous.length > 0 && previous[0] == 'A' ? 'B' : 'A');
+        } catch (CorruptStorageException nothingToPreserve) {
+            return 'A';
+        }
     }
 
     private byte @Nullable [] read(String name) {
@@ -97,8 +146,7 @@ final class EncodedValues implements ValueStore {
         int headBytes = Math.min(encoded.length, VALUE_BYTES_MAX - 1);
         byte slot = NO_SLOT;
         if (headBytes < encoded.length) {
-            byte[] previous = stored.get(name);
-            slot = (byte) (previous != null && previous[0] == 'A' ? 'B' : 'A');
+            slot = freeSlot(name);
             stored.put(overflowPrefix + (char) slot + name, Arrays.copyOfRange(encoded, headBytes, encoded.length));
         }
         stored.put(

@@ -34,6 +34,11 @@ record IsolatedLog(TransactionLog given, ContextLoader context) implements Trans
     }
 
     @Override
+    public long precedingZxid() {
+        return context.call(given::precedingZxid);
+    }
+
+    @Override
     public void append(long zxid, byte[] record) {
         ClassLoader before = context.enter();
         try {

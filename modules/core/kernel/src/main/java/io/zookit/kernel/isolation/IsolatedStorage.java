@@ -111,6 +111,11 @@ public final class IsolatedStorage implements Storage {
     }
 
     @Override
+    public Optional<Storage> readOnlyView() {
+        return context.call(given::readOnlyView).map(view -> new IsolatedStorage(view, context));
+    }
+
+    @Override
     public Optional<StorageInventory> inventory() {
         return context.call(given::inventory).map(inventory -> new Inventory(inventory, context));
     }
