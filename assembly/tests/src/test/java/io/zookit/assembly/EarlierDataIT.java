@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -43,7 +39,7 @@ class EarlierDataIT {
     @ParameterizedTest
     @ValueSource(strings = {"mapdb", "files"})
     void dataOfTheFirstReleaseIsServedCompletelyAndRemainsWritable(String storage) throws Exception {
-        unpack(Path.of("src/test/data/storage-" + storage + ".zip"), directory.resolve("data"));
+        DataArchive.unpack(Path.of("src/test/data/storage-" + storage + ".zip"), directory.resolve("data"));
         try (Server server = Server.start(Distribution.built(), directory, "plugin.storage=" + storage, TTL)) {
             try (Client client = Client.connect(server)) {
                 assertWhole(client.zk());
@@ -64,7 +60,7 @@ class EarlierDataIT {
     void blockSnapshotsLoadConvertAndFallBackWhenCorrupt() throws Exception {
         Path data = directory.resolve("data");
         Path newest = data.resolve("mapdb-1/snapshot.000000000000001c");
-        unpack(Path.of("src/test/data/storage-mapdb-blocks.zip"), data);
+        DataArchive.unpack(Path.of("src/test/data/storage-mapdb-blocks.zip"), data);
         assertRecoversFrom("0x1c");
 
         FileTime written = Files.getLastModifiedTime(newest);
@@ -117,17 +113,5 @@ class EarlierDataIT {
         assertArrayEquals(Client.bytes("x=2"), client.getData("/app/config", false, stat));
         assertEquals(1, stat.getVersion());
         assertThrows(KeeperException.NoAuthException.class, () -> client.getData("/app/closed", false, null));
-    }
-
-    private static void unpack(Path archive, Path target) throws IOException {
-        try (InputStream file = Files.newInputStream(archive);
-                ZipInputStream zip = new ZipInputStream(file)) {
-            ZipEntry entry;
-            while ((entry = zip.getNextEntry()) != null) {
-                Path path = target.resolve(entry.getName());
-                Files.createDirectories(path.getParent());
-                Files.copy(zip, path);
-            }
-        }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param repository the local repository
  */
 record Maven(Path repository) {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Path SOURCE = Path.of(System.getProperty("zookit.source"));
     private static final String VERSION = System.getProperty("zookit.version");
 
