@@ -66,6 +66,11 @@ public interface DiskCalls {
      */
     Path createDirectories(Path directory) throws IOException;
 
+    /** Resolves the symbolic links in the path of a directory. Returns the path unchanged if it does not exist. */
+    default Path realPath(Path directory) throws IOException {
+        return directory;
+    }
+
     /**
      * Locks a file until the returned lock is closed, creating the file if necessary. No other code may open the file.
      *

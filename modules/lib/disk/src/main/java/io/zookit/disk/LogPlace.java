@@ -1,8 +1,12 @@
 package io.zookit.disk;
 
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +34,13 @@ public final class LogPlace {
 
     private final ValueFiles notes;
     private @Nullable String noted;
+    private boolean corrupt;
 
     /**
      * Reads the marker, if there is one.
      *
      * @param data the locked snapshot directory
-     * @param log the locked log directory, which may be the same
+     * @param log the log directory, which may be the same
      */
     LogPlace(DiskCalls disk, Path data, Path log) {
         this.disk = disk;
@@ -43,8 +48,41 @@ public final class LogPlace {
         this.log = log;
         this.configured = Objects.requireNonNullElse(log.getParent(), log).toString();
         this.notes = new ValueFiles(disk, data, Set.of(NAME));
-        byte[] stored = notes.get(NAME);
-        this.noted = stored == null ? null : new String(stored, StandardCharsets.UTF_8).strip();
+        try {
+            byte[] stored = notes.get(NAME);
+            if (stored != null) {
+                String text = new String(stored, StandardCharsets.UTF_8).strip();
+                noted = text;
+                corrupt = !text.equals(configured)
+                        && (text.isEmpty() || text.chars().anyMatch(c -> c < ' ' || c == '\uFFFD'));
+            }
+        } catch (CorruptStorageException tooLong) {
+            noted = "";
+            corrupt = true;
+        }
+    }
+
+    /** Reports a marker that is not a path. It has no checksum, so other corruption looks like a moved log. */
+    void reportCorruption(List<String> repairs) {
+        if (corrupt) {
+            repairs.add(data.resolve(NAME) + " is damaged: it does not contain a path; using " + configured);
+        }
+    }
+
+    /**
+     * Fails if the marker exists and the log directory does not. This must precede the creation of that directory, or
+     * the next startup would take an unmounted volume for lost files.
+     */
+    void requireDirectory() {
+        try {
+            if (isNoted()) {
+                ReadOnlyDisk.underlying(disk).list(log);
+            }
+        } catch (NoSuchFileException absent) {
+            throw misconfigured();
+        } catch (IOException e) {
+            throw DiskFailure.of("list", log, e);
+        }
     }
 
     /** Returns whether the marker exists, in which case a log must exist too. */
@@ -54,13 +92,22 @@ public final class LogPlace {
 
     /** Returns the exception to throw if the marker exists but the log directory contains no log. */
     StorageException missing() {
+        return configured.equals(noted)
+                ? new CorruptStorageException(
+                        log + " contains no log file, but " + data.resolve(NAME) + " records that it had one")
+                : misconfigured();
+    }
+
+    /** Returns the exception to throw if the log is in another directory than the configured one. */
+    StorageException misconfigured() {
         return new StorageException(
                 "the log that belongs to " + data + " is in " + noted + ", and there is none in " + log
                         + ": the latest transactions would be missing. Set dataLogDir=" + noted
                         + " and check that the disk is mounted, or move the files log.* to " + log
                         + ". If that log is lost, delete the file " + data.resolve(NAME)
-                        + " to start with the newest snapshot; in an ensemble, move " + data
-                        + " away instead, so that this server resynchronizes from the leader",
+                        + " to start with the newest snapshot; in an ensemble, create the empty directory "
+                        + log.getFileName() + " in " + noted
+                        + " instead, so that this server resynchronizes from the leader",
                 null);
     }
 

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 
 /**
  * Purges the old snapshots and log files of a storage, even while a server in another process has that storage open.
@@ -42,6 +44,25 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
             }
             delete(disk, file.getValue());
             file = next;
+        }
+    }
+
+    /**
+     * Returns whether a purge by another process explains a missing log file. A purge deletes the oldest files first,
+     * and never the newest.
+     *
+     * @param log the files of the log, oldest first, including the missing one
+     */
+    public static boolean wasPurged(DiskCalls disk, List<Path> log, Path missing) {
+        int index = log.indexOf(missing);
+        Path directory = missing.resolveSibling("");
+        try {
+            Set<String> names = Set.copyOf(disk.list(directory));
+            return index < log.size() - 1
+                    && log.subList(0, index).stream()
+                            .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
+        } catch (IOException e) {
+            throw DiskFailure.of("list", directory, e);
         }
     }
 

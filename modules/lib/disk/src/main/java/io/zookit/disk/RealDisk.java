@@ -153,6 +153,11 @@ public final class RealDisk implements DiskCalls {
     }
 
     @Override
+    public Path realPath(Path directory) throws IOException {
+        return Files.exists(directory) ? directory.toRealPath() : directory;
+    }
+
+    @Override
     public long writtenMillis(Path file) throws IOException {
         return Files.getLastModifiedTime(file).toMillis();
     }

@@ -1,12 +1,14 @@
 package io.zookit.disk;
 
-/** Recovery hints for operators, appended to the messages that report corruption. */
+/**
+ * Recovery hints for operators.
+ *
+ * @deprecated Report only the file, the offset and the problem. The server adds the remedy that fits the loss.
+ */
+@Deprecated
 public final class Remedies {
     /** The hint for a corrupt log. */
-    public static final String LOG =
-            "nothing was changed. In an ensemble, move this server's data and log directories away and restart the"
-                    + " server to resynchronize from the leader. On a standalone server, restore the file from a"
-                    + " backup, or move away this and all newer log files, which loses their transactions";
+    public static final String LOG = "nothing was changed; run zkTool.sh verify to see what is affected";
 
     /** The hint for a corrupt snapshot. */
     public static final String SNAPSHOT =
@@ -14,9 +16,7 @@ public final class Remedies {
                     + " backup";
 
     /** The hint for a corrupt value file. */
-    public static final String VALUE =
-            "restore the file from a backup; in an ensemble, move this server's data and log directories away and"
-                    + " restart the server to resynchronize from the leader";
+    public static final String VALUE = LOG;
 
     private Remedies() {}
 }

@@ -1,6 +1,7 @@
 package io.zookit.disk;
 
 import io.zookit.model.Check;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -63,7 +64,12 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
 
     @Override
     public final void read(long zxid, SnapshotSink sink) {
-        readFile(zxid, sink);
+        try {
+            readFile(zxid, sink);
+        } catch (CorruptStorageException corrupt) {
+            verified.remove(zxid);
+            throw corrupt;
+        }
         verified.add(zxid);
     }
 
@@ -99,6 +105,12 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
             }
         }
         return true;
+    }
+
+    /** Returns the zxid of a store's newest snapshot, which is not verified, or 0 if there is none. */
+    public static long newestZxid(SnapshotStore snapshots) {
+        List<Long> zxids = snapshots.zxids();
+        return zxids.isEmpty() ? 0 : zxids.get(0);
     }
 
     /**

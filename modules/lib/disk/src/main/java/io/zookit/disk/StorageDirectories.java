@@ -42,6 +42,7 @@ public final class StorageDirectories implements AutoCloseable {
     public void lock() {
         DirectoryLock first = acquire(configuredData);
         data = first;
+        new LogPlace(disk, data(), configuredLog).requireDirectory();
         log = holds(first, configuredLog) ? first : acquire(configuredLog);
         logPlace = new LogPlace(disk, data(), log());
     }

@@ -65,15 +65,16 @@ public abstract class StorageOnDisk implements Storage {
     public final void open() {
         directories.lock();
         LogPlace place = directories.logPlace();
-        if (place.isNoted() && !hasLog()) {
-            throw place.missing();
+        if (place.isNoted() && !hasLog(directories.log())) {
+            throw hasLog(directories.data()) ? place.misconfigured() : place.missing();
         }
+        place.reportCorruption(repairs);
         parts = openFiles(directories, repairs);
     }
 
     /** Returns whether log files exist. Also returns false if the storage does not list its files. */
-    private boolean hasLog() {
-        PurgedFiles files = findFiles(directories.data(), directories.log());
+    private boolean hasLog(Path directory) {
+        PurgedFiles files = findFiles(directories.data(), directory);
         return files != null && !files.log().isEmpty();
     }
 

@@ -32,16 +32,25 @@ public final class SnapshotReader {
      * @throws java.io.EOFException if the input is truncated
      */
     public void read() throws IOException {
-        if (in.readInt() != SnapshotLayout.MAGIC || in.readInt() != SnapshotLayout.VERSION) {
-            throw new SnapshotFormatException("the header of a snapshot (ZKSN, version 2) is missing");
-        }
-        boolean isOurs = in.readLong() == SnapshotLayout.OURS;
+        boolean isOurs = readHeader(in);
         new SnapshotDecoder(in.valueBytesMax(), (path, acl) -> {}).readBody(in, sink);
         checkSeal("znodes");
         readEnd(isOurs);
         if (!in.isAtEnd()) {
             throw new SnapshotFormatException("unexpected data after the end of the snapshot");
         }
+    }
+
+    /**
+     * Reads the header of a snapshot, and returns whether Zookit has written it.
+     *
+     * @throws SnapshotFormatException if the input is not a snapshot
+     */
+    public static boolean readHeader(SnapshotInput in) throws IOException {
+        if (in.readInt() != SnapshotLayout.MAGIC || in.readInt() != SnapshotLayout.VERSION) {
+            throw new SnapshotFormatException("the header of a snapshot (ZKSN, version 2) is missing");
+        }
+        return in.readLong() == SnapshotLayout.OURS;
     }
 
     private void checkSeal(String part) throws IOException {

@@ -3,7 +3,6 @@ package io.zookit.tck;
 import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFile;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -241,7 +240,7 @@ public final class SimulatedDisk implements DiskCalls {
     private SimulatedDirectory directory(Path file) throws IOException {
         Path parent = file.getParent();
         if (parent == null) {
-            throw new FileNotFoundException(file.toString());
+            throw new NoSuchFileException(file.toString());
         }
         return directoryAt(parent);
     }
@@ -249,7 +248,7 @@ public final class SimulatedDisk implements DiskCalls {
     private SimulatedDirectory directoryAt(Path path) throws IOException {
         SimulatedDirectory directory = directories.get(path);
         if (directory == null) {
-            throw new FileNotFoundException(path.toString());
+            throw new NoSuchFileException(path.toString());
         }
         return directory;
     }

@@ -4,13 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.kernel.StorageAdapters;
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.ValueStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -119,6 +125,73 @@ public abstract class StorageArchiveContract extends StorageContract {
         WrittenSnapshot found = new WrittenSnapshot();
         archive().snapshots().read(5, found);
         assertEquals(expected.calls(), found.calls());
+    }
+
+    private Storage view() {
+        Optional<Storage> view = storage().readOnlyView();
+        assumeTrue(view.isPresent(), "this storage has no read-only view");
+        return view.orElseThrow();
+    }
+
+    @Test
+    void aViewReadsTheDurableDataAndLeavesTheStorageUsable() {
+        try (Storage empty = view()) {
+            empty.open();
+            assertEquals(0, empty.log().lastZxid());
+        }
+        LogRecords records = new LogRecords();
+        records.write(storage().log(), 1, 10, BODY_BYTES);
+        storage().values().put("name", new byte[] {1});
+        try (Storage view = view()) {
+            view.open();
+            records.assertIn(view.log());
+            assertEquals(List.of(), view.repairs());
+            assertEquals(storage().snapshots().zxids(), view.snapshots().zxids());
+            assertArrayEquals(new byte[] {1}, view.values().get("name"));
+        }
+        records.write(storage().log(), 11, 20, BODY_BYTES);
+        records.assertIn(fixture().reopen().log());
+    }
+
+    @Test
+    void aViewFindsCorruptionWhileTheStorageIsOpen() {
+        needs(StorageCapability.DAMAGE);
+        LogRecords records = new LogRecords();
+        records.write(storage().log(), 1, 10, BODY_BYTES);
+        fixture().damage(LogRecords.record(5, BODY_BYTES));
+        try (Storage view = view()) {
+            assertThrows(CorruptStorageException.class, () -> {
+                view.open();
+                records.assertIn(view.log());
+            });
+        }
+    }
+
+    @Test
+    void aValueIsReadableBesideACorruptOne() {
+        needs(StorageCapability.DAMAGE);
+        assumeTrue(archive().values().isPresent(), "this archive has no values");
+        storage().values().put("valid", new byte[] {1});
+        storage().values().put("corrupt", LogRecords.record(1, BODY_BYTES));
+        fixture().damage(LogRecords.record(1, BODY_BYTES));
+        ValueStore values = archive().values().orElseThrow();
+        assertArrayEquals(new byte[] {1}, values.get("valid"));
+        assertThrows(CorruptStorageException.class, () -> values.get("corrupt"));
+    }
+
+    @Test
+    void thePrecedingZxidIsNeverTooHigh() {
+        long nextEpoch = Zxid.of(1, 1);
+        TransactionLog log = storage().log();
+        write(1, 10);
+        assertEquals(0, log.precedingZxid());
+        log.roll();
+        write(nextEpoch, nextEpoch);
+        log.purgeBefore(nextEpoch);
+        assertTrue(log.precedingZxid() <= Math.min(10, log.firstZxid() - 1));
+        log.truncateAfter(0);
+        write(nextEpoch, nextEpoch);
+        assertEquals(0, fixture().reopen().log().precedingZxid());
     }
 
     @Test

@@ -83,7 +83,7 @@ final class EncryptionCodec implements StorageCodec {
             throw new CorruptStorageException("it is not in encryption format " + VERSION);
         }
         try {
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, keyToDecrypt(unit), unit, context);
+            Cipher cipher = cipher(Cipher.DECRYPT_MODE, keyToDecrypt(unit, context), unit, context);
             byte[] plain = cipher.doFinal(unit, HEADER_BYTES, unit.length - HEADER_BYTES);
             ciphers.add(cipher);
             return plain;
@@ -119,22 +119,40 @@ final class EncryptionCodec implements StorageCodec {
         return current;
     }
 
-    private DataKey keyToDecrypt(byte[] unit) {
+    private DataKey keyToDecrypt(byte[] unit, byte[] context) {
         DataKey key = lastRead;
         if (key == null || !Arrays.equals(key.prefix(), 0, NONCE_AT, unit, 0, NONCE_AT)) {
             long id = masterId(unit);
             MasterKey master = keys.stream()
                     .filter(each -> each.id() == id)
                     .findFirst()
-                    .orElseThrow(() -> new StorageException(
-                            "it was encrypted with key " + HexFormat.of().toHexDigits(id) + ", but " + keyFile
-                                    + " has only " + keys + ". Add the missing key to that file",
-                            null));
+                    .orElseThrow(() -> unknownKey(unit, context));
             key = new DataKey(
                     Arrays.copyOf(unit, NONCE_AT), master.dataKey(Arrays.copyOfRange(unit, SALT_AT, NONCE_AT)));
             lastRead = key;
         }
         return key;
+    }
+
+    /** Distinguishes a missing key from a corrupt key id, which matters where the storage has no checksum of its own. */
+    private StorageException unknownKey(byte[] unit, byte[] context) {
+        boolean zeroed = ByteBuffer.wrap(unit).getLong(SALT_AT) == 0;
+        if (zeroed || keys.stream().anyMatch(master -> authenticates(master, unit, context))) {
+            return new CorruptStorageException("the id of its key was changed");
+        }
+        return new StorageException(
+                "it was encrypted with key " + HexFormat.of().toHexDigits(masterId(unit)) + ", but " + keyFile
+                        + " has only " + keys + ". Add the missing key to that file",
+                null);
+    }
+
+    private boolean authenticates(MasterKey master, byte[] unit, byte[] context) {
+        try {
+            decode(ByteBuffer.wrap(unit.clone()).putLong(1, master.id()).array(), context);
+            return true;
+        } catch (CorruptStorageException otherKey) {
+            return false;
+        }
     }
 
     private Cipher cipher(int mode, DataKey key, byte[] unit, byte[] context) throws GeneralSecurityException {

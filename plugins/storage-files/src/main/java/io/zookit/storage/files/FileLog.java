@@ -6,15 +6,18 @@ import io.zookit.disk.DiskFile;
 import io.zookit.disk.LogPlace;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
+import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -125,9 +128,24 @@ final class FileLog implements TransactionLog, AutoCloseable {
         long from = unbrokenFrom;
         if (from == NOT_KNOWN) {
             from = new LogGaps(disk, links).unbrokenFrom(files.all());
+            from = from == 0 ? lastZxid : from;
             unbrokenFrom = from;
         }
-        return Math.max(from, first);
+        return Math.max(from, afterKnownDamage());
+    }
+
+    private long afterKnownDamage() {
+        List<LogFile> all = files.all();
+        long from = lastZxid;
+        for (int i = all.size() - 1; i >= 0 && !all.get(i).isDamaged(); i--) {
+            from = all.get(i).firstZxid();
+        }
+        return from;
+    }
+
+    @Override
+    public long precedingZxid() {
+        return links.previousOf(firstZxid());
     }
 
     @Override
@@ -214,6 +232,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
             unbrokenFrom = pendingFirst;
         } else if (Zxid.epoch(pendingFirst) != Zxid.epoch(lastZxid)) {
             links.add(pendingFirst, lastZxid);
+        }
+        if (links.previousOf(pendingFirst) != 0) {
+            links.dropStale(pendingFirst, lastZxid, Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots)));
         }
         gapPossible = false;
         Path path = directory.resolve(FileNames.of(FileNames.LOG, pendingFirst));
@@ -303,7 +324,16 @@ final class FileLog implements TransactionLog, AutoCloseable {
         while (index + 1 < all.size() && all.get(index + 1).firstZxid() <= zxid) {
             index++;
         }
-        long end = index < 0 ? -1 : endOf(all.get(index), zxid);
+        long end;
+        try {
+            end = index < 0 ? -1 : endToKeep(all.get(index), zxid);
+        } catch (CorruptStorageException corrupt) {
+            if (!retired.canReplaceLog(zxid, corrupt)) {
+                throw corrupt;
+            }
+            retireFiles(zxid, zxid);
+            return;
+        }
         if (end < 0) {
             throw new StorageException(
                     "the log in " + directory + " cannot be truncated after " + Zxid.text(zxid) + ": the range "
@@ -323,16 +353,39 @@ final class FileLog implements TransactionLog, AutoCloseable {
         lastZxid = zxid;
     }
 
+    /** Like {@link #endOf}, but throws {@link CorruptStorageException} if damage is the reason why there is no such entry. */
+    private long endToKeep(LogFile log, long zxid) throws IOException {
+        try {
+            long end = endOf(log, zxid);
+            if (end < 0) {
+                try (LogReader reader = read(zxid - 1)) {
+                    reader.next();
+                }
+            }
+            return end;
+        } catch (NoSuchFileException gone) {
+            throw new CorruptStorageException(log.path() + " is missing", gone);
+        }
+    }
+
     /** Returns the end offset of the entry with the given zxid, or -1 if the file has no such entry. */
     private long endOf(LogFile log, long zxid) throws IOException {
         long end = -1;
         try (DiskFile file = disk.open(log.path(), DiskCalls.Access.READ)) {
             LogCursor cursor = new LogCursor(file, log, zxid - 1);
             long limit = log.endIsKnown() ? log.end() : file.length();
-            while (cursor.next(limit) == LogCursor.Step.ENTRY && cursor.zxid() <= zxid) {
-                // A log written by Apache ZooKeeper may contain a transaction twice in a row. Keep both.
-                end = cursor.zxid() == zxid ? cursor.offset() : end;
-            }
+            do {
+                while (cursor.next(limit) == LogCursor.Step.ENTRY && cursor.zxid() <= zxid) {
+                    // A log written by Apache ZooKeeper may contain a transaction twice in a row. Keep both.
+                    end = cursor.zxid() == zxid ? cursor.offset() : end;
+                }
+            } while (end < 0
+                    && LogEnd.skipDamage(
+                            file,
+                            log.path(),
+                            cursor,
+                            limit,
+                            Math.min(zxid - 1, SnapshotsOnDisk.newestZxid(snapshots))));
         }
         return end;
     }

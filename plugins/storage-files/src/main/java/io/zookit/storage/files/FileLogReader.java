@@ -3,7 +3,9 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
@@ -29,6 +31,7 @@ final class FileLogReader implements LogReader {
     private @Nullable LogFile current;
     private @Nullable DiskFile file;
     private long length;
+    private boolean hasHeader;
     private @Nullable LogCursor cursor;
 
     /**
@@ -53,6 +56,15 @@ final class FileLogReader implements LogReader {
 
     @Override
     public boolean next() {
+        try {
+            return advance();
+        } catch (CorruptStorageException corrupt) {
+            Objects.requireNonNull(current).markDamaged();
+            throw corrupt;
+        }
+    }
+
+    private boolean advance() {
         LogCursor entries = cursor == null ? openFirst() : cursor;
         while (entries != null) {
             long limit = limit();
@@ -66,7 +78,7 @@ final class FileLogReader implements LogReader {
                 step = entries.next(limit);
             }
             if (step != LogCursor.Step.ENTRY) {
-                entries = end(entries, step, limit, successor);
+                entries = end(entries, limit, successor);
             } else if (entries.zxid() > lastZxid) {
                 // The condition skips duplicates: Apache ZooKeeper may log a transaction twice in a row.
                 lastZxid = entries.zxid();
@@ -81,8 +93,7 @@ final class FileLogReader implements LogReader {
     private @Nullable LogCursor openFirst() {
         LogFile first = null;
         for (LogFile candidate : log.get()) {
-            // If a file starts with the very next zxid, no earlier file is needed.
-            if (first == null || candidate.firstZxid() - 1 <= afterZxid) {
+            if (first == null || missing.noneBetween(afterZxid, candidate.firstZxid())) {
                 first = candidate;
             }
         }
@@ -90,21 +101,31 @@ final class FileLogReader implements LogReader {
     }
 
     private @Nullable LogCursor open(LogFile next) {
+        boolean started = cursor != null;
+        current = next;
         close();
         try {
             DiskFile opened = disk.open(next.path(), DiskCalls.Access.READ);
             file = opened;
             length = opened.length();
-            current = next;
+            hasHeader = LogEnd.hasHeader(opened);
+            if (!hasHeader && afterZxid < next.firstZxid()) {
+                throw LogEnd.noHeader(next.path());
+            }
             LogCursor entries = new LogCursor(opened, next, afterZxid);
             cursor = entries;
             return entries;
         } catch (NoSuchFileException gone) {
             List<LogFile> all = log.get();
-            if (all.isEmpty() || all.get(all.size() - 1) == next) {
-                throw DiskFailure.of("read", next.path(), gone);
+            if (all.contains(next)) {
+                if (!PurgedFiles.wasPurged(disk, all.stream().map(LogFile::path).toList(), next.path())) {
+                    throw new CorruptStorageException(next.path() + " is missing", gone);
+                }
+                whenGone.accept(next);
             }
-            whenGone.accept(next);
+            if (started) {
+                throw changed();
+            }
             return openFirst();
         } catch (IOException e) {
             throw DiskFailure.of("read", next.path(), e);
@@ -121,30 +142,55 @@ final class FileLogReader implements LogReader {
     }
 
     /**
-     * Handles the end of a file. Returns a cursor for the next file, or {@code null} at the end of the log.
+     * Handles the end of a file. Returns the cursor to continue with, or {@code null} at the end of the log.
      *
      * @param limit the limit of the last read; the file may have grown since
      */
-    private @Nullable LogCursor end(LogCursor entries, LogCursor.Step step, long limit, @Nullable LogFile successor) {
+    private @Nullable LogCursor end(LogCursor entries, long limit, @Nullable LogFile successor) {
         LogFile ending = Objects.requireNonNull(current);
-        String problem = step == LogCursor.Step.BAD ? entries.problem() : "no entry starts at this offset";
-        if (ending.endIsKnown() && entries.offset() < limit && log.get().contains(ending)) {
-            throw LogEnd.damaged(ending.path(), entries.offset(), problem);
+        long last = Math.max(lastZxid, afterZxid);
+        if (successor != null && missing.noneBetween(last, successor.firstZxid())) {
+            return open(successor);
         }
-        if (successor == null) {
+        if (!log.get().contains(ending)) {
+            if (successor != null) {
+                throw changed();
+            }
             return null;
         }
-        LogEnd found = LogEnd.of(Objects.requireNonNull(file), ending.path(), entries, problem);
-        long last = Math.max(lastZxid, afterZxid);
-        if (missing.areBetween(last, successor.firstZxid(), found.isTorn())
-                && log.get().contains(ending)) {
+        try {
+            if (ending.endIsKnown() && entries.offset() < limit) {
+                throw LogEnd.damaged(ending.path(), entries.offset(), entries.problem());
+            }
+            if (successor == null) {
+                return null;
+            }
+            requireComplete(ending, entries, last, successor.firstZxid());
+        } catch (CorruptStorageException corrupt) {
+            if (!LogEnd.skipDamage(Objects.requireNonNull(file), ending.path(), entries, limit, afterZxid)) {
+                throw corrupt;
+            }
+            return entries;
+        }
+        return open(successor);
+    }
+
+    private void requireComplete(LogFile ending, LogCursor entries, long last, long next) {
+        if (!hasHeader) {
+            throw LogEnd.noHeader(ending.path());
+        }
+        LogEnd found = LogEnd.of(Objects.requireNonNull(file), ending.path(), entries, entries.problem());
+        if (missing.areBetween(last, next, found.isTorn())) {
             throw LogEnd.damaged(
                     ending.path(),
                     entries.offset(),
-                    problem + ", and transactions are missing between " + Zxid.text(last) + " and "
-                            + Zxid.text(successor.firstZxid()) + ", the first zxid of the next file");
+                    entries.problem() + ", and transactions are missing between " + Zxid.text(last) + " and "
+                            + Zxid.text(next) + ", the first zxid of the next file");
         }
-        return open(successor);
+    }
+
+    private static StorageException changed() {
+        return new StorageException("the log was purged or truncated during the read; retry the read", null);
     }
 
     private @Nullable LogFile successorOf(LogFile of) {

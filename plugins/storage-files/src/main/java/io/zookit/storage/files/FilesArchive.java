@@ -3,9 +3,12 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.RetiredLog;
+import io.zookit.disk.ValueFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.ValueStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +30,11 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
     @Override
     public boolean allowsPlaintextIndexes() {
         return true;
+    }
+
+    @Override
+    public Optional<ValueStore> values() {
+        return Optional.of(new ValueFiles(new ReadOnlyDisk(disk), data, FilesStorage.EPOCHS));
     }
 
     RetiredLog retired() {

@@ -3,10 +3,12 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskInventory;
 import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.StorageDirectories;
 import io.zookit.disk.StorageOnDisk;
 import io.zookit.disk.ValueFiles;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
@@ -23,7 +25,7 @@ final class FilesStorage extends StorageOnDisk {
     static final String DIRECTORY = "version-2";
 
     /** Values that are stored as plain text without a header, as in Apache ZooKeeper. */
-    private static final Set<String> EPOCHS = Set.of("acceptedEpoch", "currentEpoch");
+    static final Set<String> EPOCHS = Set.of("acceptedEpoch", "currentEpoch");
 
     private final DiskCalls disk;
     private final FilesArchive archive;
@@ -59,6 +61,17 @@ final class FilesStorage extends StorageOnDisk {
     }
 
     @Override
+    public Optional<Storage> readOnlyView() {
+        return Optional.of(new FilesStorage(
+                new ReadOnlyDisk(disk),
+                archive.data().resolveSibling(""),
+                archive.log().resolveSibling(""),
+                options,
+                packing,
+                clock));
+    }
+
+    @Override
     public Optional<StorageInventory> inventory() {
         return Optional.of(new DiskInventory(
                 disk,
@@ -86,7 +99,7 @@ final class FilesStorage extends StorageOnDisk {
         }
         directories.removeUnfinished();
         SnapshotFiles snapshots = new SnapshotFiles(disk, data, packing);
-        LogRecovery.Found found = new LogRecovery(disk, logs, repairs).recover();
+        LogRecovery.Found found = new LogRecovery(disk, logs, snapshots, repairs).recover();
         ValueFiles values = new ValueFiles(disk, data, EPOCHS);
         FileLog log = directories.closing(new FileLog(
                 disk,
@@ -95,7 +108,7 @@ final class FilesStorage extends StorageOnDisk {
                 clock,
                 found,
                 () -> InitialState.writeInto(snapshots),
-                new LogLinks(values),
+                new LogLinks(values, repairs),
                 snapshots,
                 directories.logPlace()));
         return new Parts(log, snapshots, values);

@@ -59,13 +59,13 @@ final class LogCursor {
     Step next(long limit) {
         long left = limit - offset;
         if (left < LogFormat.ENTRY_HEADER_BYTES) {
-            return left <= 0 ? Step.END : bad("the file ends within an entry");
+            return left <= 0 ? noEntry() : bad("the file ends within an entry");
         }
         ByteBuffer header = bytes(LogFormat.ENTRY_HEADER_BYTES, limit);
         long checksum = header.getLong(header.position());
         int length = header.getInt(header.position() + Long.BYTES);
         if (length == 0) {
-            return checksum == 0 ? Step.END : bad("an entry has a checksum and no length");
+            return checksum == 0 ? noEntry() : bad("an entry has a checksum and no length");
         }
         if (length < LogFormat.RECORD_BYTES_MIN || length > left - LogFormat.entryBytes(0)) {
             return bad("an entry has an invalid length of " + length + " bytes");
@@ -107,6 +107,11 @@ final class LogCursor {
         } catch (IOException e) {
             throw DiskFailure.of("read", path, e);
         }
+    }
+
+    private Step noEntry() {
+        problem = "no entry starts at this offset";
+        return Step.END;
     }
 
     private Step bad(String what) {
@@ -154,7 +159,7 @@ final class LogCursor {
         return offset;
     }
 
-    /** Returns the reason for the last {@link Step#BAD}. */
+    /** Returns the reason for the last {@link Step#BAD} or {@link Step#END}. */
     String problem() {
         return problem;
     }

@@ -2,7 +2,6 @@ package io.zookit.storage.files;
 
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
-import io.zookit.disk.Remedies;
 import io.zookit.spi.storage.CorruptStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,13 +38,63 @@ record LogEnd(long firstStray) {
             if (synced > end && length != end) {
                 throw damaged(path, end, problem + ", but the file was synced up to offset " + synced);
             }
+            if (synced != 0 && end == LogFormat.HEADER_BYTES) {
+                throw damaged(path, end, problem + ", but the file was created with an entry");
+            }
             if (length <= end) {
                 return new LogEnd(-1);
             }
-            return new Search(file, path, end, length, cursor.zxid()).run(synced == 0, problem);
+            Search search = new Search(file, end, length, cursor.zxid());
+            long entry = search.run(synced == 0);
+            if (entry >= 0) {
+                throw damaged(path, end, problem + ", but a valid entry follows at offset " + entry);
+            }
+            return new LogEnd(search.firstStray);
         } catch (IOException e) {
             throw DiskFailure.of("read", path, e);
         }
+    }
+
+    /**
+     * Moves a cursor over corrupt data to the next valid entry, provided that no skipped transaction can be later than a
+     * zxid. Returns whether it has moved.
+     */
+    static boolean skipDamage(DiskFile file, Path path, LogCursor cursor, long limit, long coveredZxid) {
+        if (cursor.zxid() > coveredZxid || cursor.offset() + 1 >= limit) {
+            return false;
+        }
+        try {
+            Search search = new Search(file, cursor.offset() + 1, limit, cursor.zxid());
+            long entry = search.run(true);
+            if (entry < 0 || search.entryZxid - 1 > coveredZxid) {
+                return false;
+            }
+            cursor.seek(entry);
+            return true;
+        } catch (IOException e) {
+            throw DiskFailure.of("read", path, e);
+        }
+    }
+
+    /** Returns whether a file starts with a valid header. */
+    static boolean hasHeader(DiskFile file) throws IOException {
+        ByteBuffer header = ByteBuffer.allocate(LogFormat.HEADER_BYTES);
+        return file.read(header, 0) == LogFormat.HEADER_BYTES && LogFormat.isHeader(header);
+    }
+
+    static CorruptStorageException noHeader(Path path) {
+        return damaged(path, 0, "the header of a log file (ZKLG, version 2) is missing");
+    }
+
+    /** Returns whether a file has no more than a part of a header, or only zeros. */
+    static boolean isBlank(DiskFile file) throws IOException {
+        long length = file.length();
+        if (length < LogFormat.HEADER_BYTES) {
+            return true;
+        }
+        Search search = new Search(file, 0, length, 0);
+        search.run(false);
+        return search.firstStray < 0;
     }
 
     boolean isTorn() {
@@ -60,30 +109,31 @@ record LogEnd(long firstStray) {
 
     /** Creates the exception for a corrupt log file. */
     static CorruptStorageException damaged(Path path, long offset, String problem) {
-        return new CorruptStorageException(
-                path + " is damaged at offset " + offset + ": " + problem + "; " + Remedies.LOG);
+        return new CorruptStorageException(path + " is damaged at offset " + offset + ": " + problem);
     }
 
     /** Scans the data after the last valid entry for non-zero bytes and for further valid entries. */
     private static final class Search {
         private final DiskFile file;
-        private final Path path;
+
         private final long end;
         private final long length;
         private final long lastZxid;
         private final ByteBuffer chunk;
+        private long firstStray = -1;
+        private long entryZxid;
 
-        Search(DiskFile file, Path path, long end, long length, long lastZxid) {
+        Search(DiskFile file, long end, long length, long lastZxid) {
             this.file = file;
-            this.path = path;
+
             this.end = end;
             this.length = length;
             this.lastZxid = lastZxid;
             this.chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, length - end));
         }
 
-        LogEnd run(boolean entriesAreDamage, String problem) throws IOException {
-            long firstStray = -1;
+        /** Returns the offset of the first valid entry, or -1 if there is none or none is sought. */
+        long run(boolean seeksEntry) throws IOException {
             for (long at = end; at < length; at += CHUNK_BYTES - LogFormat.ENTRY_HEADER_BYTES) {
                 int count = file.read(chunk.clear(), at);
                 for (int i = 0; i < count; i++) {
@@ -91,15 +141,15 @@ record LogEnd(long firstStray) {
                     if (firstStray < 0 && chunk.get(i) != 0) {
                         firstStray = at + i;
                     }
-                    if (entriesAreDamage && entryMayStart(i, count) && isEntry(at + i, chunk.getInt(i + Long.BYTES))) {
-                        throw damaged(path, end, problem + ", but a valid entry follows at offset " + (at + i));
+                    if (seeksEntry && entryMayStart(i, count) && isEntry(at + i, chunk.getInt(i + Long.BYTES))) {
+                        return at + i;
                     }
                 }
-                if (firstStray >= 0 && !entriesAreDamage) {
+                if (firstStray >= 0 && !seeksEntry) {
                     break;
                 }
             }
-            return new LogEnd(firstStray);
+            return -1;
         }
 
         /**
@@ -127,8 +177,8 @@ record LogEnd(long firstStray) {
             }
             ByteBuffer start = ByteBuffer.allocate(LogFormat.ENTRY_HEADER_BYTES + LogFormat.RECORD_BYTES_MIN);
             file.read(start, at);
-            return LargeEntryCheck.isSound(file, at, recordLength, start.getLong(0))
-                    && LogFormat.zxidOf(start.position(LogFormat.ENTRY_HEADER_BYTES)) > lastZxid;
+            entryZxid = LogFormat.zxidOf(start.position(LogFormat.ENTRY_HEADER_BYTES));
+            return entryZxid > lastZxid && LargeEntryCheck.isSound(file, at, recordLength, start.getLong(0));
         }
     }
 }

@@ -10,6 +10,7 @@ final class LogFile {
     private final long firstZxid;
     private final LogIndex index = new LogIndex();
     private volatile long end;
+    private volatile boolean damaged;
 
     private LogFile(Path path, long firstZxid, long end) {
         this.path = path;
@@ -34,6 +35,15 @@ final class LogFile {
     /** Returns the zxid in the file name, which is the zxid of the first entry. */
     long firstZxid() {
         return firstZxid;
+    }
+
+    /** Returns whether entries of this file, or directly after it, have been found corrupt or missing. */
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    void markDamaged() {
+        damaged = true;
     }
 
     boolean endIsKnown() {

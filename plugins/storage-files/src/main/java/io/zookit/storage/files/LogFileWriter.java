@@ -46,7 +46,7 @@ final class LogFileWriter implements AutoCloseable {
         try {
             long end = LogFormat.HEADER_BYTES + (long) entries.remaining();
             LogFileWriter writing = new LogFileWriter(file, LogFile.ending(path, firstZxid, end), options, clock);
-            file.write(LogFormat.header(LogFormat.HEADER_BYTES), 0);
+            file.write(LogFormat.header(end), 0);
             writing.write(entries);
             writing.force();
             disk.rename(unfinished, path);
@@ -104,6 +104,10 @@ final class LogFileWriter implements AutoCloseable {
 
     /** Truncates the file after its last entry and marks all of it as synced. */
     void finish() throws IOException {
+        if (!options.force()) {
+            // The header must not become durable before the entries that it declares synced.
+            file.force();
+        }
         LogRecovery.cut(file, end, true);
     }
 

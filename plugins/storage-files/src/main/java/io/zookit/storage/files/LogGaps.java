@@ -4,6 +4,7 @@ import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -44,7 +45,7 @@ final class LogGaps {
 
     /**
      * Returns the zxid of the first record after the newest gap, as specified by
-     * {@link io.zookit.spi.storage.TransactionLog#unbrokenFrom}.
+     * {@link io.zookit.spi.storage.TransactionLog#unbrokenFrom}, or 0 if the newest file is damaged.
      *
      * @param files the log files, oldest first
      */
@@ -55,7 +56,7 @@ final class LogGaps {
             Span span;
             try {
                 span = read(files.get(i));
-            } catch (NoSuchFileException purged) {
+            } catch (NoSuchFileException | CorruptStorageException purgedOrDamaged) {
                 return from;
             } catch (IOException e) {
                 throw DiskFailure.of("read", files.get(i).path(), e);
@@ -77,6 +78,9 @@ final class LogGaps {
 
     private Span read(LogFile log) throws IOException {
         try (DiskFile file = disk.open(log.path(), DiskCalls.Access.READ)) {
+            if (!LogEnd.hasHeader(file)) {
+                throw LogEnd.noHeader(log.path());
+            }
             boolean isOurs = LogEnd.syncedOffset(file) != 0;
             long limit = log.endIsKnown() ? log.end() : file.length();
             LogCursor cursor = new LogCursor(file, log);
@@ -92,6 +96,9 @@ final class LogGaps {
                     from = zxid;
                 }
                 last = zxid;
+            }
+            if (log.endIsKnown() && cursor.offset() < limit) {
+                throw LogEnd.damaged(log.path(), cursor.offset(), cursor.problem());
             }
             return new Span(first, last, from, cursor.offset());
         }

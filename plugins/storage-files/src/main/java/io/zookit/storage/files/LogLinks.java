@@ -5,8 +5,6 @@ import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records which zxid directly precedes the first record of a log file when the epoch changes between two files. The log
@@ -16,7 +14,6 @@ import org.slf4j.LoggerFactory;
 final class LogLinks {
     static final String NAME = "logLinks";
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(LogLinks.class);
     /**
      * The maximum number of links; the oldest ones are dropped. All links are stored in one value of at most 64 KiB,
      * and each takes at most 36 bytes.
@@ -28,22 +25,21 @@ final class LogLinks {
     private final ValueStore values;
     private volatile List<String> links;
 
-    LogLinks(ValueStore values) {
+    LogLinks(ValueStore values, List<String> repairs) {
         this.values = values;
-        this.links = read(values);
+        this.links = read(values, repairs);
     }
 
-    private static List<String> read(ValueStore values) {
+    private static List<String> read(ValueStore values, List<String> repairs) {
         try {
             byte[] stored = values.get(NAME);
             return stored == null
                     ? List.of()
                     : new String(stored, StandardCharsets.US_ASCII).lines().toList();
         } catch (CorruptStorageException damaged) {
-            LOGGER.warn(
-                    "{}; starting without this file. As leader, this server may send a follower a full snapshot where the transaction log would"
-                            + " suffice",
-                    damaged.getMessage());
+            values.put(NAME, new byte[0]);
+            repairs.add(
+                    damaged.getMessage() + "; members that are behind the last epoch change may receive a snapshot");
             return List.of();
         }
     }
@@ -52,6 +48,25 @@ final class LogLinks {
     void add(long next, long previous) {
         List<String> more = new ArrayList<>(links);
         more.add(text(next, previous));
+        save(more);
+    }
+
+    /**
+     * Drops a link from before a truncation if it contradicts the record that is now logged without one.
+     *
+     * @param lastZxid the last record of the log
+     * @param stateZxid the last transaction in the log or a snapshot
+     */
+    void dropStale(long next, long lastZxid, long stateZxid) {
+        long previous = previousOf(next);
+        if (previous != 0 && (previous < lastZxid || previous > stateZxid)) {
+            save(links.stream()
+                    .filter(link -> !link.startsWith(Long.toHexString(next) + " "))
+                    .toList());
+        }
+    }
+
+    private void save(List<String> more) {
         List<String> kept = List.copyOf(more.subList(Math.max(0, more.size() - LINKS_MAX), more.size()));
         values.put(NAME, String.join("\n", kept).getBytes(StandardCharsets.US_ASCII));
         links = kept;

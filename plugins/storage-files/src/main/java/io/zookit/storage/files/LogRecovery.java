@@ -3,6 +3,7 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import java.io.IOException;
@@ -27,6 +28,7 @@ final class LogRecovery {
 
     private final DiskCalls disk;
     private final Path directory;
+    private final SnapshotFiles snapshots;
     private final List<String> repairs;
 
     /**
@@ -34,7 +36,8 @@ final class LogRecovery {
      *
      * @param repairs receives one message per repair
      */
-    LogRecovery(DiskCalls disk, Path directory, List<String> repairs) {
+    LogRecovery(DiskCalls disk, Path directory, SnapshotFiles snapshots, List<String> repairs) {
+        this.snapshots = snapshots;
         this.disk = disk;
         this.directory = directory;
         this.repairs = repairs;
@@ -54,7 +57,7 @@ final class LogRecovery {
             LogFile log = LogFile.unread(path, names.get(i).zxid());
             boolean isNewest = files.isEmpty();
             try (DiskFile file = disk.open(path, isNewest ? DiskCalls.Access.WRITE : DiskCalls.Access.READ)) {
-                if (!hasHeader(file, log)) {
+                if (!LogEnd.hasHeader(file) && LogEnd.isBlank(file) && mayBeApaches(names.subList(0, i))) {
                     remove(path);
                 } else if (!isNewest) {
                     files.add(0, log);
@@ -82,47 +85,68 @@ final class LogRecovery {
     }
 
     /**
-     * Returns whether the file has a header. Apache ZooKeeper leaves a file without a header if the server crashes
-     * right after creating the file. Such a file need not be the newest, because the next transaction may belong to a
-     * later epoch.
-     *
-     * @throws CorruptStorageException if the file contains other data instead
+     * Returns whether Apache ZooKeeper may have created a blank file, which it leaves if it crashes right afterwards. This
+     * storage never does, so a blank file is damage if it has written the preceding log file and the newest snapshot.
      */
-    private static boolean hasHeader(DiskFile file, LogFile log) throws IOException {
-        ByteBuffer header = ByteBuffer.allocate(LogFormat.HEADER_BYTES);
-        int count = file.read(header, 0);
-        if (count == LogFormat.HEADER_BYTES && LogFormat.isHeader(header)) {
-            return true;
+    private boolean mayBeApaches(List<FileNames.Numbered> older) throws IOException {
+        if (!older.isEmpty()) {
+            try (DiskFile file =
+                    disk.open(directory.resolve(older.get(older.size() - 1).name()), DiskCalls.Access.READ)) {
+                if (LogEnd.hasHeader(file) && LogEnd.syncedOffset(file) == 0) {
+                    return true;
+                }
+            }
         }
-        boolean neverWritten = file.length() <= LogFormat.HEADER_BYTES || isBlank(header);
-        if (neverWritten
-                && !LogEnd.of(file, log.path(), new LogCursor(file, log), "no header")
-                        .isTorn()) {
-            return false;
-        }
-        throw LogEnd.damaged(log.path(), 0, "the header of a log file (ZKLG, version 2) is missing");
+        return !snapshots.isNewestOurs();
     }
 
-    private static boolean isBlank(ByteBuffer header) {
-        return header.getLong(0) == 0 && header.getLong(Long.BYTES) == 0;
+    /** Moves a cursor behind the last entry. Skips corrupt entries that the newest snapshot includes. */
+    private LogEnd scan(DiskFile file, LogFile log, LogCursor cursor, long length) throws IOException {
+        while (true) {
+            boolean isFirst = cursor.offset() == LogFormat.HEADER_BYTES;
+            if (cursor.next(length) == LogCursor.Step.ENTRY) {
+                if (isFirst && cursor.zxid() != log.firstZxid()) {
+                    throw LogEnd.damaged(
+                            log.path(),
+                            LogFormat.HEADER_BYTES,
+                            "the first transaction is " + Zxid.text(cursor.zxid())
+                                    + ", not the one in the file's name");
+                }
+                continue;
+            }
+            try {
+                return LogEnd.of(file, log.path(), cursor, cursor.problem());
+            } catch (CorruptStorageException corrupt) {
+                if (hasGrown(file, log, cursor)) {
+                    return new LogEnd(-1);
+                }
+                if (!LogEnd.skipDamage(file, log.path(), cursor, length, SnapshotsOnDisk.newestZxid(snapshots))) {
+                    throw corrupt;
+                }
+                log.markDamaged();
+            }
+        }
+    }
+
+    /** Returns whether a running server has completed the entry at which a read-only view has stopped. */
+    private static boolean hasGrown(DiskFile file, LogFile log, LogCursor stopped) throws IOException {
+        LogCursor again = new LogCursor(file, log);
+        again.seek(stopped.offset());
+        return again.next(file.length()) == LogCursor.Step.ENTRY && again.zxid() >= stopped.zxid();
     }
 
     private LogCursor readToEnd(DiskFile file, LogFile log) throws IOException {
         Path path = log.path();
         LogCursor cursor = new LogCursor(file, log);
         long length = file.length();
-        LogCursor.Step step = cursor.next(length);
-        if (step == LogCursor.Step.ENTRY && cursor.zxid() != log.firstZxid()) {
-            throw LogEnd.damaged(
-                    path,
-                    LogFormat.HEADER_BYTES,
-                    "the first transaction is " + Zxid.text(cursor.zxid()) + ", not the one in the file's name");
+        boolean hasHeader = LogEnd.hasHeader(file);
+        if (!hasHeader && log.firstZxid() > SnapshotsOnDisk.newestZxid(snapshots)) {
+            throw LogEnd.noHeader(path);
         }
-        while (step == LogCursor.Step.ENTRY) {
-            step = cursor.next(length);
+        LogEnd end = scan(file, log, cursor, length);
+        if (!hasHeader && (end.isTorn() || cursor.offset() == LogFormat.HEADER_BYTES)) {
+            throw LogEnd.noHeader(path);
         }
-        String problem = step == LogCursor.Step.BAD ? cursor.problem() : "no entry starts at this offset";
-        LogEnd end = LogEnd.of(file, path, cursor, problem);
         boolean isOurs = LogEnd.syncedOffset(file) != 0;
         // Data that survived only in the page cache is treated as durable from now on, so sync it before the header
         // records it as synced.
@@ -131,7 +155,8 @@ final class LogRecovery {
             cut(file, cursor.offset(), isOurs);
         }
         if (end.isTorn()) {
-            repairs.add(path + ": truncated an unfinished write at offset " + cursor.offset() + " (" + problem + ")");
+            repairs.add(path + ": truncated an unfinished write at offset " + cursor.offset() + " (" + cursor.problem()
+                    + ")");
         }
         return cursor;
     }

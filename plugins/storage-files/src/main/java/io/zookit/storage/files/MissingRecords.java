@@ -1,12 +1,12 @@
 package io.zookit.storage.files;
 
+import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotStore;
-import java.util.List;
 
 /**
- * Detects lost transactions between two log files. A gap that a snapshot covers is harmless; Apache ZooKeeper leaves
- * one when it receives a snapshot from its leader.
+ * Detects lost transactions between two log files. A gap that no link proves is harmless if a snapshot covers it; Apache
+ * ZooKeeper leaves one when it receives a snapshot from its leader.
  */
 final class MissingRecords {
     private final LogLinks links;
@@ -18,22 +18,29 @@ final class MissingRecords {
     }
 
     /**
-     * Returns whether transactions that no snapshot covers are missing between two files.
+     * Returns whether transactions are missing between two files.
      *
      * @param last the zxid up to which nothing is missing
      * @param next the first zxid of the later file
      * @param isTorn whether the earlier file ends with bytes that are not a valid entry
      */
     boolean areBetween(long last, long next, boolean isTorn) {
-        return isGap(last, next, isTorn) && isGap(Math.max(last, newestSnapshot()), next, isTorn);
+        return links.previousOf(next) > last
+                || (isTorn
+                        && isJump(last, next)
+                        && isJump(Math.max(last, SnapshotsOnDisk.newestZxid(snapshots)), next));
     }
 
-    private boolean isGap(long last, long next, boolean isTorn) {
-        return next > last && (links.previousOf(next) > last || (isTorn && !Zxid.follows(next, last)));
+    /** Returns whether the files before the one that starts with {@code next} provably have nothing after {@code last}. */
+    boolean noneBetween(long last, long next) {
+        if (next - 1 <= last) {
+            return true;
+        }
+        long previous = Zxid.counter(next) == 1 ? links.previousOf(next) : 0;
+        return previous != 0 && previous <= last;
     }
 
-    private long newestSnapshot() {
-        List<Long> zxids = snapshots.zxids();
-        return zxids.isEmpty() ? 0 : zxids.get(0);
+    private static boolean isJump(long last, long next) {
+        return next > last && !Zxid.follows(next, last);
     }
 }

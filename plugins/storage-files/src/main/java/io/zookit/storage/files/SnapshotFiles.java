@@ -4,7 +4,6 @@ import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
 import io.zookit.disk.PurgedFiles;
-import io.zookit.disk.Remedies;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.UnfinishedFiles;
 import io.zookit.model.Acl;
@@ -34,6 +33,8 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     /** File name suffix of Snappy-compressed snapshots. */
     static final String SNAPPY = ".snappy";
+
+    private static final long VALUE_LIMIT_MIN = 16L << 20;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -124,6 +125,23 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         }
     }
 
+    /** Returns whether Zookit has written the newest snapshot; false if there is none or its header is unreadable. */
+    boolean isNewestOurs() {
+        List<FileNames.Numbered> all = files();
+        if (all.isEmpty()) {
+            return false;
+        }
+        String name = all.get(all.size() - 1).name();
+        try (DiskFile file = disk.open(directory.resolve(name), DiskCalls.Access.READ)) {
+            return SnapshotReader.readHeader(
+                    new SnapshotInput(SnapshotCompression.decompress(name, DiskStreams.input(file))));
+        } catch (SnapshotFormatException | EOFException | ZipException corrupt) {
+            return false;
+        } catch (IOException e) {
+            throw DiskFailure.of("read", directory.resolve(name), e);
+        }
+    }
+
     private void remember(SnapshotAcls found) {
         lists = found.expectedNext();
     }
@@ -149,12 +167,13 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private static void read(DiskFile file, Path path, FileNames.Numbered name, SnapshotSink sink) throws IOException {
         SnapshotInput in = null;
         try {
-            in = new SnapshotInput(SnapshotCompression.decompress(name.name(), DiskStreams.input(file)));
+            // A corrupt length must not make the reader buffer the rest of the file.
+            long valueBytesMax = name.packing().isEmpty() ? Math.max(file.length(), VALUE_LIMIT_MIN) : Long.MAX_VALUE;
+            in = new SnapshotInput(SnapshotCompression.decompress(name.name(), DiskStreams.input(file)), valueBytesMax);
             new SnapshotReader(in, name.zxid(), sink).read();
         } catch (SnapshotFormatException | EOFException | ZipException e) {
             String place = in == null ? "its beginning" : "offset " + in.offset();
-            throw new CorruptStorageException(
-                    path + " is damaged at " + place + ": " + e.getMessage() + "; " + Remedies.SNAPSHOT, e);
+            throw new CorruptStorageException(path + " is damaged at " + place + ": " + e.getMessage(), e);
         }
     }
 

@@ -197,7 +197,7 @@ class LogGapsTest {
             try (SnapshotWriter writer = storage.snapshots().write(at(1, 2))) {
                 writer.end(null);
             }
-            assertEquals(List.of(at(1, 1), at(2, 1)), zxids(storage), "a snapshot has it");
+            assertThrows(CorruptStorageException.class, () -> zxids(storage), "this reader does not have the snapshot");
         }
     }
 

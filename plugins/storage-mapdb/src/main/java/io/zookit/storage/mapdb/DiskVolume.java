@@ -3,6 +3,7 @@ package io.zookit.storage.mapdb;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import java.io.File;
 import java.io.IOException;
@@ -147,7 +148,7 @@ final class DiskVolume extends Volume {
             throw DiskFailure.of("read " + length + " bytes at offset " + offset + " of", path, e);
         }
         if (count < length) {
-            throw new StorageException(path + " ends at offset " + (offset + count) + ", expected more", null);
+            throw new CorruptStorageException(path + " ends at offset " + (offset + count) + ", expected more", null);
         }
     }
 

@@ -19,6 +19,8 @@ final class FrameCursor {
     }
 
     private static final int WINDOW_BYTES = 64 * 1024;
+    // A corrupt length can allocate no more than this.
+    private static final int UNVERIFIED_BYTES_MAX = 4 << 20;
 
     private final DiskVolume volume;
     private final SegmentHeader header;
@@ -64,12 +66,12 @@ final class FrameCursor {
         offset = next;
         recordsLeft = 0;
         if (limit - offset < FrameLayout.HEADER_BYTES) {
-            return Step.END;
+            return noFrame();
         }
         int start = load(FrameLayout.HEADER_BYTES, limit);
         length = window.getInt(start + FrameLayout.LENGTH);
         if (length == 0) {
-            return Step.END;
+            return noFrame();
         }
         if (length < FrameLayout.HEADER_BYTES || length > limit - offset - (FrameLayout.padded(length) - length)) {
             return bad("the length of the frame is " + length);
@@ -77,12 +79,36 @@ final class FrameCursor {
         if (window.getInt(start + FrameLayout.MARK) != header.mark()) {
             return bad("the frame's marker does not match this file");
         }
+        if (length > Math.max(UNVERIFIED_BYTES_MAX, window.capacity())
+                && window.getInt(start + FrameLayout.CRC) != FrameLayout.crc(volume, header.salt(), offset, length)) {
+            return bad("the frame fails the checksum");
+        }
         start = load(length, limit);
         int expected = window.getInt(start + FrameLayout.CRC);
         if (expected != FrameLayout.crc(crc, scratch, window.duplicate(), start, header.salt(), offset)) {
             return bad("the frame fails the checksum");
         }
         return decode(start);
+    }
+
+    /**
+     * Advances to the next valid frame after {@link #next} has found none. The frame's {@link #previousZxid} is the last
+     * record that was skipped. If there is no such frame, returns false and does not move.
+     */
+    boolean resynchronize(long limit) {
+        long start = next;
+        for (offset = start + Long.BYTES; offset + FrameLayout.HEADER_BYTES <= limit; offset += Long.BYTES) {
+            int at = load(FrameLayout.HEADER_BYTES, limit);
+            if (window.getInt(at + FrameLayout.MARK) == header.mark()) {
+                next = offset;
+                if (next(limit) == Step.FRAME) {
+                    return true;
+                }
+            }
+        }
+        offset = start;
+        next = start;
+        return false;
     }
 
     /** Makes {@link #next} continue with the frame at an offset. */
@@ -120,6 +146,11 @@ final class FrameCursor {
         recordPosition = start + FrameLayout.HEADER_BYTES;
         next = offset + FrameLayout.padded(length);
         return Step.FRAME;
+    }
+
+    private Step noFrame() {
+        problem = "no frame starts at this offset";
+        return Step.END;
     }
 
     private Step bad(String why) {
@@ -183,7 +214,7 @@ final class FrameCursor {
         return next;
     }
 
-    /** Returns the reason for the last {@link Step#BAD}. */
+    /** Returns the reason for the last {@link Step#BAD} or {@link Step#END}. */
     String problem() {
         return problem;
     }

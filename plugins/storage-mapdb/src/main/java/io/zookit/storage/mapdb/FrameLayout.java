@@ -28,6 +28,7 @@ final class FrameLayout {
     static final int RECORD_HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
     private static final int ALIGNMENT = 8;
+    private static final int CHUNK_BYTES = 64 * 1024;
 
     private FrameLayout() {}
 
@@ -46,10 +47,25 @@ final class FrameLayout {
      */
     static int crc(CRC32C crc, ByteBuffer scratch, ByteBuffer frame, int start, long salt, long offset) {
         int length = frame.getInt(start + LENGTH);
-        scratch.clear().putLong(salt).putLong(offset).putInt(length).flip();
-        crc.reset();
-        crc.update(scratch);
+        begin(crc, scratch, salt, offset, length);
         crc.update(frame.limit(start + length).position(start + MARK));
         return (int) crc.getValue();
+    }
+
+    /** Computes the checksum of a stored frame without holding all of it in memory. */
+    static int crc(DiskVolume volume, long salt, long offset, int length) {
+        CRC32C crc = new CRC32C();
+        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+        begin(crc, chunk, salt, offset, length);
+        for (int done = MARK; done < length; done += chunk.limit()) {
+            volume.readInto(offset + done, chunk.clear().limit(Math.min(CHUNK_BYTES, length - done)));
+            crc.update(chunk.flip());
+        }
+        return (int) crc.getValue();
+    }
+
+    private static void begin(CRC32C crc, ByteBuffer scratch, long salt, long offset, int length) {
+        crc.reset();
+        crc.update(scratch.clear().putLong(salt).putLong(offset).putInt(length).flip());
     }
 }

@@ -4,7 +4,6 @@ import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
-import io.zookit.disk.Remedies;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
@@ -13,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * synced, however, it was corrupted afterwards, and recovery fails without truncating it. Two things prove such a sync:
  * a later valid frame whose header records that the segment was synced beyond that offset, or the existence of a later
  * segment, which is created only after its predecessor is synced. Earlier segments are validated when they are read.
+ *
+ * <p>Corrupt frames are skipped, and left unchanged, if the next valid frame shows that the newest snapshot includes all
+ * their records.
  */
 final class LogRecovery {
     /**
@@ -40,20 +43,25 @@ final class LogRecovery {
      * @param tail the position at which frames are appended
      * @param lastZxid the zxid of the segment's last record, or the last zxid of the preceding segment if this one is
      *     empty
-     * @param hasRecords whether the segment contains any records
      */
-    record End(SegmentTail tail, long lastZxid, boolean hasRecords) {}
+    record End(SegmentTail tail, long lastZxid) {}
+
+    /** The valid frames of a segment, which end at {@code end}, and the data after them. */
+    private record Frames(long end, long lastZxid, TailScan rest) {}
 
     private final DiskCalls disk;
     private final Path directory;
+    private final LongSupplier snapshotZxid;
     private final List<String> repairs;
 
     /**
      * Creates the recovery for a log directory.
      *
+     * @param snapshotZxid supplies the zxid of the newest snapshot
      * @param repairs receives one message per repair
      */
-    LogRecovery(DiskCalls disk, Path directory, List<String> repairs) {
+    LogRecovery(DiskCalls disk, Path directory, LongSupplier snapshotZxid, List<String> repairs) {
+        this.snapshotZxid = snapshotZxid;
         this.disk = disk;
         this.directory = directory;
         this.repairs = repairs;
@@ -69,8 +77,13 @@ final class LogRecovery {
         LogSegment removed = null;
         while (!segments.isEmpty()) {
             LogSegment last = segments.get(segments.size() - 1);
-            End end = openEnd(last, removed);
-            if (end.hasRecords()) {
+            Frames frames = scan(last, removed);
+            boolean hasRecords = frames.lastZxid() >= last.firstZxid();
+            if (!hasRecords) {
+                requirePredecessor(segments);
+            }
+            End end = openAfter(last, frames);
+            if (hasRecords) {
                 return new Found(List.copyOf(segments), end.tail(), end.lastZxid());
             }
             // The server crashed after creating the segment and before syncing its first frame.
@@ -83,24 +96,30 @@ final class LogRecovery {
         return new Found(List.of(), null, 0);
     }
 
+    /** Checks the records before an empty last segment, while that segment still proves that they were synced. */
+    private void requirePredecessor(List<LogSegment> segments) {
+        LogSegment empty = segments.get(segments.size() - 1);
+        if (segments.size() > 1) {
+            scan(segments.get(segments.size() - 2), empty);
+        } else if (empty.header().previousSegment() != 0 && empty.previousZxid() > snapshotZxid.getAsLong()) {
+            throw missingBefore(empty);
+        }
+    }
+
     private List<LogSegment> readHeaders() {
         List<LogSegment> segments = new ArrayList<>();
-        long previous = 0;
         for (long zxid : FileNames.zxids(disk, directory, FileNames.LOG)) {
             Path path = directory.resolve(FileNames.of(FileNames.LOG, zxid));
             DiskVolume volume = DiskVolume.open(disk, path, DiskCalls.Access.READ);
             try {
-                SegmentHeader header = SegmentHeader.read(volume, zxid);
-                if (!segments.isEmpty() && header.previousSegment() != previous) {
-                    throw new CorruptStorageException(path + " follows "
-                            + FileNames.of(FileNames.LOG, header.previousSegment())
-                            + ", which is missing in this directory; " + Remedies.LOG);
-                }
-                segments.add(new LogSegment(path, header, volume.length()));
+                LogSegment segment = new LogSegment(path, SegmentHeader.read(volume, zxid), volume.length());
+                segment.unverified(true);
+                segments.add(segment);
+            } catch (CorruptStorageException corrupt) {
+                segments.add(new LogSegment(path, zxid, corrupt));
             } finally {
                 volume.close();
             }
-            previous = zxid;
         }
         return segments;
     }
@@ -114,37 +133,75 @@ final class LogRecovery {
      * @throws CorruptStorageException if synced data is corrupt
      */
     End openEnd(LogSegment segment, @Nullable LogSegment successor) {
+        return openAfter(segment, scan(segment, successor));
+    }
+
+    /** Validates a segment without changing it. */
+    private Frames scan(LogSegment segment, @Nullable LogSegment successor) {
+        DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
+        try {
+            Frames frames = readFrames(segment, volume);
+            if (successor != null && frames.lastZxid() != successor.previousZxid()) {
+                throw successor.header().previousSegment() != segment.firstZxid()
+                        ? missingBefore(successor)
+                        : damaged(
+                                segment,
+                                frames.end(),
+                                "no valid frame starts here, but a later log file shows that one was synced");
+            }
+            segment.unverified(false);
+            return frames;
+        } finally {
+            volume.close();
+        }
+    }
+
+    private Frames readFrames(LogSegment segment, DiskVolume volume) {
+        SegmentHeader header = segment.header();
+        long length = volume.length();
+        FrameCursor cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
+        long lastZxid = header.previousZxid();
+        long synced = 0;
+        while (true) {
+            if (cursor.next(length) != FrameCursor.Step.FRAME) {
+                long end = cursor.offset();
+                TailScan scan = TailScan.of(volume, header, end);
+                // A read-only view may find that a running server has completed the frame since it was read.
+                if (new FrameCursor(volume, header, end).next(volume.length()) == FrameCursor.Step.FRAME) {
+                    return new Frames(end, lastZxid, new TailScan(end, -1));
+                }
+                if (scan.witnessOffset() >= 0) {
+                    skipDamage(segment, cursor, length, lastZxid, scan.witnessOffset());
+                } else if (TailScan.isTruncated(volume, header, length, end, synced)) {
+                    throw damaged(segment, end, "the file was truncated to " + length + " bytes");
+                } else {
+                    return new Frames(end, lastZxid, scan);
+                }
+            }
+            follow(segment, cursor, lastZxid);
+            lastZxid = cursor.lastZxid();
+            synced = cursor.syncedOffset();
+        }
+    }
+
+    private void skipDamage(LogSegment segment, FrameCursor cursor, long length, long lastZxid, long witnessOffset) {
+        CorruptStorageException damage = damaged(
+                segment,
+                cursor.offset(),
+                cursor.problem() + ", but the valid frame at offset " + witnessOffset + " shows that it was synced");
+        if (!cursor.resynchronize(length) || cursor.previousZxid() > Math.max(lastZxid, snapshotZxid.getAsLong())) {
+            throw damage;
+        }
+        segment.damaged(damage);
+    }
+
+    private End openAfter(LogSegment segment, Frames frames) {
         DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE);
         try {
-            SegmentHeader header = segment.header();
             long capacity = volume.length();
-            FrameCursor cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
-            long lastZxid = header.previousZxid();
-            boolean hasRecords = false;
-            FrameCursor.Step step;
-            while ((step = cursor.next(capacity)) == FrameCursor.Step.FRAME) {
-                requireChain(segment, cursor, lastZxid, hasRecords);
-                segment.index().note(cursor.firstZxid(), cursor.offset());
-                if (hasRecords && cursor.hasRecords() && !Zxid.follows(cursor.firstZxid(), lastZxid)) {
-                    segment.gapEnd(cursor.firstZxid());
-                }
-                lastZxid = cursor.lastZxid();
-                hasRecords |= cursor.hasRecords();
-            }
-            long end = cursor.offset();
-            TailScan scan = TailScan.of(volume, header, end);
-            String problem = step == FrameCursor.Step.BAD ? cursor.problem() : "no frame starts at this offset";
-            if (scan.witnessOffset() >= 0) {
-                throw damaged(
-                        segment,
-                        end,
-                        problem + ", but the valid frame at offset " + scan.witnessOffset()
-                                + " shows that it was synced");
-            }
-            if (successor != null
-                    && (scan.isTorn(end) || lastZxid != successor.header().previousZxid())) {
-                throw damaged(segment, end, problem + ", but a later log file existed, so it was synced");
-            }
+            long end = frames.end();
+            long lastZxid = frames.lastZxid();
+            TailScan scan = frames.rest();
             if (scan.isTorn(end)) {
                 Zeros.write(volume, end, scan.nonZeroEnd());
                 repairs.add(segment.path() + ": truncated " + (scan.nonZeroEnd() - end)
@@ -152,7 +209,7 @@ final class LogRecovery {
             }
             volume.sync();
             segment.readableEnd(end);
-            return new End(reopen(segment, volume, capacity, end), lastZxid, hasRecords);
+            return new End(reopen(segment, volume, capacity, end), lastZxid);
         } finally {
             volume.close();
         }
@@ -165,8 +222,11 @@ final class LogRecovery {
         return new SegmentTail(segment, blocks, capacity, true, end, ByteBuffer.wrap(lastBlock));
     }
 
-    private static void requireChain(LogSegment segment, FrameCursor cursor, long lastZxid, boolean hasRecords) {
-        if (cursor.previousZxid() != lastZxid) {
+    /** Checks that a frame follows the last record, and indexes it. */
+    private void follow(LogSegment segment, FrameCursor cursor, long lastZxid) {
+        boolean skips = cursor.previousZxid() > lastZxid && cursor.previousZxid() <= snapshotZxid.getAsLong();
+        boolean hasRecords = cursor.previousZxid() >= segment.firstZxid();
+        if (cursor.previousZxid() != lastZxid && !skips) {
             throw damaged(
                     segment,
                     cursor.offset(),
@@ -176,12 +236,22 @@ final class LogRecovery {
         if (!hasRecords && cursor.hasRecords() && cursor.firstZxid() != segment.firstZxid()) {
             throw damaged(segment, cursor.offset(), "the first record has zxid " + Zxid.text(cursor.firstZxid()));
         }
+        segment.index().note(cursor.firstZxid(), cursor.offset());
+        if (skips || (hasRecords && cursor.hasRecords() && !Zxid.follows(cursor.firstZxid(), lastZxid))) {
+            segment.gapEnd(cursor.firstZxid());
+        }
+    }
+
+    /** Creates the exception for a segment whose predecessor does not exist. */
+    static CorruptStorageException missingBefore(LogSegment segment) {
+        return new CorruptStorageException(segment.path() + " follows "
+                + FileNames.of(FileNames.LOG, segment.header().previousSegment())
+                + ", which is missing in this directory");
     }
 
     /** Creates the exception for a corrupt segment. */
     static CorruptStorageException damaged(LogSegment segment, long offset, String problem) {
-        return new CorruptStorageException(
-                segment.path() + " is damaged at offset " + offset + ": " + problem + "; " + Remedies.LOG);
+        return new CorruptStorageException(segment.path() + " is damaged at offset " + offset + ": " + problem);
     }
 
     /**

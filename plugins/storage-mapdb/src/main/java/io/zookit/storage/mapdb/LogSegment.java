@@ -1,14 +1,20 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.spi.storage.CorruptStorageException;
 import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The metadata that readers need for one log file: its path, header, index and readable length. Thread-safe. */
 final class LogSegment {
     private final Path path;
-    private final SegmentHeader header;
+    private final long firstZxid;
+    private final @Nullable SegmentHeader header;
     private final SegmentIndex index = new SegmentIndex();
     private volatile long readableEnd;
     private volatile long gapEnd;
+    private volatile @Nullable CorruptStorageException damage;
+    private volatile boolean unverified;
 
     /**
      * Creates the view of a segment file.
@@ -19,19 +25,61 @@ final class LogSegment {
     LogSegment(Path path, SegmentHeader header, long readableEnd) {
         this.path = path;
         this.header = header;
+        this.firstZxid = header.firstZxid();
         this.readableEnd = readableEnd;
+    }
+
+    /** Creates the view of a file whose header is corrupt. It cannot be read, but is purged like any other. */
+    LogSegment(Path path, long firstZxid, CorruptStorageException damage) {
+        this.path = path;
+        this.firstZxid = firstZxid;
+        this.header = null;
+        this.damage = damage;
     }
 
     Path path() {
         return path;
     }
 
+    /** Returns the header, or throws {@link CorruptStorageException} if it is corrupt. */
     SegmentHeader header() {
+        if (header == null) {
+            throw new CorruptStorageException(
+                    String.valueOf(Objects.requireNonNull(damage).getMessage()));
+        }
         return header;
     }
 
+    /** Returns the zxid of the record before this segment, or 0 if there is none or the header is corrupt. */
+    long previousZxid() {
+        return header == null ? 0 : header.previousZxid();
+    }
+
+    /** Returns whether earlier segments provably have no record after a zxid. */
+    boolean continues(long zxid) {
+        return firstZxid - 1 <= zxid || (previousZxid() != 0 && previousZxid() <= zxid);
+    }
+
+    /** Returns whether records of this segment, or directly after it, have been found corrupt or missing. */
+    boolean isDamaged() {
+        return damage != null;
+    }
+
+    void damaged(CorruptStorageException found) {
+        damage = found;
+    }
+
+    /** Returns whether this process has neither written nor scanned the segment. */
+    boolean isUnverified() {
+        return unverified;
+    }
+
+    void unverified(boolean value) {
+        unverified = value;
+    }
+
     long firstZxid() {
-        return header.firstZxid();
+        return firstZxid;
     }
 
     SegmentIndex index() {

@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.model.Zxid;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -22,17 +23,31 @@ final class LogTruncation {
         this.salts = salts;
     }
 
-    /** Returns whether a segment contains a record with exactly this zxid. Validates all frames up to that record. */
-    boolean contains(LogSegment segment, long zxid) {
+    /**
+     * Returns whether a segment contains a record with exactly this zxid.
+     *
+     * @param endZxid the zxid of the segment's last record, or 0 if it is unknown
+     * @throws io.zookit.spi.storage.CorruptStorageException if the record may be among corrupt ones
+     */
+    boolean contains(LogSegment segment, long zxid, long endZxid) {
         DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
         try {
             FrameCursor cursor = new FrameCursor(volume, segment.header(), SegmentHeader.BYTES);
+            long lastZxid = segment.previousZxid();
             while (nextFrame(segment, cursor)) {
+                if (cursor.previousZxid() >= zxid) {
+                    break;
+                }
                 while (cursor.nextRecord()) {
                     if (cursor.zxid() >= zxid) {
                         return cursor.zxid() == zxid;
                     }
                 }
+                lastZxid = cursor.lastZxid();
+            }
+            if (lastZxid < endZxid) {
+                throw LogRecovery.damaged(
+                        segment, cursor.offset(), "records are missing after zxid " + Zxid.text(lastZxid));
             }
             return false;
         } finally {
@@ -54,7 +69,11 @@ final class LogTruncation {
             try {
                 SegmentHeader old = segment.header();
                 SegmentHeader header = new SegmentHeader(
-                        salts.getAsLong(), old.firstZxid(), old.previousZxid(), old.previousSegment());
+                        salts.getAsLong(),
+                        old.firstZxid(),
+                        old.previousZxid(),
+                        old.previousSegment(),
+                        spare.filledBytes());
                 Path path = segment.path();
                 header.write(target);
                 LogSegment replacement = new LogSegment(path, header, SegmentHeader.BYTES);
@@ -81,7 +100,9 @@ final class LogTruncation {
             }
             if (!frame.isEmpty()) {
                 target.claimSynced();
-                target.write(frame, previousZxid);
+
+                // If corrupt frames were skipped, the copy still shows that their records are missing.
+                target.write(frame, cursor.previousZxid());
                 previousZxid = frame.lastZxid();
             }
         }
@@ -91,10 +112,7 @@ final class LogTruncation {
     }
 
     private static boolean nextFrame(LogSegment segment, FrameCursor cursor) {
-        FrameCursor.Step step = cursor.next(segment.readableEnd());
-        if (step == FrameCursor.Step.BAD) {
-            throw LogRecovery.damaged(segment, cursor.offset(), cursor.problem());
-        }
-        return step == FrameCursor.Step.FRAME;
+        return cursor.next(segment.readableEnd()) == FrameCursor.Step.FRAME
+                || cursor.resynchronize(segment.readableEnd());
     }
 }

@@ -3,12 +3,15 @@ package io.zookit.storage.mapdb;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.RetiredLog;
+import io.zookit.disk.ValueFiles;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.ValueStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Gives read-only access to this plugin's logs and snapshots, without opening the storage. A reader's position is the
@@ -25,6 +29,11 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
     @Override
     public SnapshotStore snapshots() {
         return new SnapshotFiles(disk, data);
+    }
+
+    @Override
+    public Optional<ValueStore> values() {
+        return Optional.of(new ValueFiles(new ReadOnlyDisk(disk), data, Set.of()));
     }
 
     RetiredLog retired() {

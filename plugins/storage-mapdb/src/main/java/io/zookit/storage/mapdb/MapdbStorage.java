@@ -3,11 +3,14 @@ package io.zookit.storage.mapdb;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskInventory;
 import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.RetiredLog;
+import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.StorageDirectories;
 import io.zookit.disk.StorageOnDisk;
 import io.zookit.disk.ValueFiles;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
@@ -74,6 +77,20 @@ final class MapdbStorage extends StorageOnDisk {
     }
 
     @Override
+    public Optional<Storage> readOnlyView() {
+        return Optional.of(new MapdbStorage(
+                new ReadOnlyDisk(disk),
+                archive.data().resolveSibling(""),
+                archive.log().resolveSibling(""),
+                options,
+                format,
+                clock,
+                0,
+                threads,
+                directory -> new NoSpareSegments()));
+    }
+
+    @Override
     public Optional<StorageInventory> inventory() {
         SnapshotFiles snapshots = new SnapshotFiles(disk, archive.data());
         return Optional.of(new DiskInventory(
@@ -99,18 +116,21 @@ final class MapdbStorage extends StorageOnDisk {
             refuseMisplaced(FileNames.SNAPSHOT, directories.log(), "dataDir", directories.data());
         }
         directories.removeUnfinished();
-        LogRecovery recovery = new LogRecovery(disk, directories.log(), repairs);
+        LogRecovery recovery = new LogRecovery(
+                disk,
+                directories.log(),
+                () -> SnapshotsOnDisk.newestZxid(new SnapshotFiles(disk, directories.data())),
+                repairs);
         LogRecovery.Found found = recovery.recover();
         SegmentTail tail = found.tail();
         if (tail != null) {
             directories.closing(tail::close);
         }
         ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
-        // A corrupt value must fail the startup rather than every snapshot.
-        SnapshotFormat.stored(values);
+        SnapshotFormat.stored(values, repairs::add);
         SnapshotFiles snapshots = new SnapshotFiles(
                 disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid(), threads);
-        SnapshotGap gap = new SnapshotGap(snapshots, values);
+        SnapshotGap gap = new SnapshotGap(snapshots, values, found.lastZxid(), repairs);
         SpareSegments opened = directories.closing(spares.apply(directories.log()));
         source = opened;
         SegmentedLog log = directories.closing(new SegmentedLog(

@@ -1,7 +1,6 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskBlocks;
-import io.zookit.disk.Remedies;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import java.nio.ByteBuffer;
@@ -16,8 +15,10 @@ import java.util.zip.CRC32C;
  * @param firstZxid the zxid of the first record, which is also part of the file name
  * @param previousZxid the zxid of the last record before this segment, or 0 if there is none
  * @param previousSegment the first zxid of the previous segment, or 0 if there is none; used to detect a missing file
+ * @param filledBytes the length to which the file was preallocated, or 0 if it grows or an earlier release wrote it; used
+ *     to detect a truncated file
  */
-record SegmentHeader(long salt, long firstZxid, long previousZxid, long previousSegment) {
+record SegmentHeader(long salt, long firstZxid, long previousZxid, long previousSegment, long filledBytes) {
     static final int BYTES = 64;
 
     private static final long MAGIC = 0x5a4f4f4b49544c47L; // "ZOOKITLG"
@@ -42,6 +43,7 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
         bytes.putLong(MAGIC).putInt(VERSION).putInt(0);
         bytes.putLong(salt).putLong(firstZxid).putLong(previousZxid).putLong(previousSegment);
+        bytes.putLong(filledBytes);
         bytes.putInt(CRC_OFFSET, crc(bytes.array()));
         return bytes.clear();
     }
@@ -55,15 +57,13 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
     static SegmentHeader read(DiskVolume volume, long nameZxid) {
         Path path = volume.path();
         if (volume.length() < BYTES) {
-            throw new CorruptStorageException(
-                    path + " is shorter than its header of " + BYTES + " bytes; " + Remedies.LOG);
+            throw new CorruptStorageException(path + " is shorter than its header of " + BYTES + " bytes");
         }
         byte[] array = new byte[BYTES];
         volume.getData(0, array, 0, BYTES);
         ByteBuffer bytes = ByteBuffer.wrap(array);
         if (bytes.getLong(0) != MAGIC || bytes.getInt(CRC_OFFSET) != crc(array)) {
-            throw new CorruptStorageException(
-                    path + " is damaged at offset 0: its header fails the checksum; " + Remedies.LOG);
+            throw new CorruptStorageException(path + " is damaged at offset 0: its header fails the checksum");
         }
         int version = bytes.getInt(8);
         if (version != VERSION) {
@@ -72,11 +72,11 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
                             + "; start the version that wrote the file",
                     null);
         }
-        SegmentHeader header =
-                new SegmentHeader(bytes.getLong(16), bytes.getLong(24), bytes.getLong(32), bytes.getLong(40));
+        SegmentHeader header = new SegmentHeader(
+                bytes.getLong(16), bytes.getLong(24), bytes.getLong(32), bytes.getLong(40), bytes.getLong(48));
         if (header.firstZxid != nameZxid) {
             throw new CorruptStorageException(path + " begins with zxid " + FileNames.of("", header.firstZxid)
-                    + ", which does not match the file name; restore the original file name");
+                    + ", which does not match the file name");
         }
         return header;
     }

@@ -1,6 +1,9 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskBlocks;
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
@@ -16,6 +19,9 @@ final class SegmentTail {
     private final long capacity;
     private final boolean isFilled;
     private final ByteBuffer lastBlock = ByteBuffer.allocate(DiskBlocks.BYTES);
+    private final ByteBuffer lastFrameHeader =
+            ByteBuffer.allocate(FrameLayout.HEADER_BYTES).limit(0);
+    private long lastFrameOffset;
     private long end;
     private long syncedOffset;
 
@@ -87,6 +93,8 @@ final class SegmentTail {
         ByteBuffer blocks = frame.seal(segment.header(), end, lastBlock, previousZxid, syncedOffset);
         long blocksOffset = end - lastBlock.limit();
         volume.putData(blocksOffset, blocks.duplicate());
+        lastFrameHeader.clear().put(0, blocks, lastBlock.limit(), FrameLayout.HEADER_BYTES);
+        lastFrameOffset = end;
         end += length;
         int within = DiskBlocks.within(end);
         lastBlock.clear().limit(within);
@@ -119,6 +127,27 @@ final class SegmentTail {
         if (end < capacity) {
             volume.truncate(end);
         }
+    }
+
+    /**
+     * Returns whether the file under the segment's name still has the header and the end that were written. If not,
+     * recovery might not find further frames.
+     */
+    boolean isInPlace(DiskCalls disk) {
+        try (DiskFile file = disk.open(segment.path(), DiskCalls.Access.READ)) {
+            return file.length() >= end
+                    && holds(file, 0, segment.header().bytes())
+                    && holds(file, end - lastBlock.limit(), lastBlock)
+                    && holds(file, lastFrameOffset, lastFrameHeader);
+        } catch (IOException missingOrUnreadable) {
+            return false;
+        }
+    }
+
+    private static boolean holds(DiskFile file, long offset, ByteBuffer expected) throws IOException {
+        ByteBuffer found = ByteBuffer.allocate(expected.limit());
+        file.read(found, offset);
+        return found.flip().equals(expected);
     }
 
     void close() {

@@ -136,21 +136,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         // after the gap is stored first, and the record is logged afterwards. If a crash came in between, the stored
         // zxid exceeds lastZxid and may have overwritten the stored end of an older gap. The log is then known to be
         // contiguous only from its last record.
-        return Math.max(afterShownGap(), Math.min(snapshotGap.end(), lastZxid));
+        return Math.max(SegmentGaps.unbrokenFrom(disk, segments, lastZxid), Math.min(snapshotGap.end(), lastZxid));
     }
 
-    private long afterShownGap() {
+    @Override
+    public long precedingZxid() {
         List<LogSegment> all = segments;
-        for (int i = all.size() - 1; i >= 0; i--) {
-            LogSegment segment = all.get(i);
-            if (segment.gapEnd() != 0) {
-                return segment.gapEnd();
-            }
-            if (i == 0 || !Zxid.follows(segment.firstZxid(), segment.header().previousZxid())) {
-                return segment.firstZxid();
-            }
-        }
-        return 0;
+        return all.isEmpty() ? 0 : all.get(0).previousZxid();
     }
 
     @Override
@@ -229,7 +221,11 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private SegmentTail tailFor(int paddedLength) {
         SegmentTail current = tail;
-        if (current != null && !gapAhead && current.hasRoomFor(paddedLength) && !(rollWanted && spares.isReady())) {
+        if (current != null
+                && !gapAhead
+                && !current.segment().isDamaged()
+                && current.hasRoomFor(paddedLength)
+                && !(rollWanted && spares.isReady())) {
             return current;
         }
         finishTail();
@@ -258,7 +254,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         try {
             List<LogSegment> all = segments;
             long previousSegment = all.isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
-            SegmentHeader header = new SegmentHeader(salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment);
+            SegmentHeader header = new SegmentHeader(
+                    salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, spare.filledBytes());
             header.write(volume);
             volume.sync();
             Path path = directory.resolve(FileNames.of(FileNames.LOG, header.firstZxid()));
@@ -289,6 +286,12 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void roll() {
+        SegmentTail current = tail;
+        if (current != null && !current.isInPlace(disk)) {
+            // A damaged segment receives no further records.
+            current.segment()
+                    .damaged(LogRecovery.damaged(current.segment(), current.end(), "it was changed or deleted"));
+        }
         // The roll is deferred so that no write waits for it: a new segment starts with the first frame written after a
         // preallocated file is ready. A fast-growing log preallocates nothing, but its segments fill up within seconds
         // anyway.
@@ -354,12 +357,22 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         requireUsable();
         Check.state(frame.isEmpty(), "the log must be synced before truncation");
         if (zxid == lastZxid) {
+            chainZxid = zxid;
             return;
         }
         synchronized (deleteLock) {
             List<LogSegment> all = segments;
             LogTruncation truncation = new LogTruncation(disk, spares, recovery, salts);
-            int keptCount = keptSegments(all, zxid, truncation);
+            int keptCount;
+            try {
+                keptCount = keptSegments(all, zxid, truncation);
+            } catch (StorageException failed) {
+                if (!retired.canReplaceLog(zxid, failed)) {
+                    throw failed;
+                }
+                retire(zxid, zxid);
+                return;
+            }
             try {
                 cut(all, keptCount, zxid, truncation);
             } catch (RuntimeException e) {
@@ -394,12 +407,16 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     /** Returns the number of segments that a truncation retains, fully or in part. Modifies nothing. */
     private int keptSegments(List<LogSegment> all, long zxid, LogTruncation truncation) {
-        boolean empties = zxid == 0 || (!all.isEmpty() && all.get(0).header().previousZxid() == zxid);
+        boolean empties = zxid == 0 || (!all.isEmpty() && all.get(0).previousZxid() == zxid);
         int kept = 0;
         while (kept < all.size() && all.get(kept).firstZxid() <= zxid) {
             kept++;
         }
-        boolean holds = kept > 0 && zxid <= lastZxid && truncation.contains(all.get(kept - 1), zxid);
+        if (kept < all.size() && kept > 0 && all.get(kept).previousZxid() == 0) {
+            throw LogRecovery.damaged(all.get(kept), 0, "its header is corrupt");
+        }
+        long endZxid = kept < all.size() ? all.get(kept).previousZxid() : lastZxid;
+        boolean holds = kept > 0 && zxid <= lastZxid && truncation.contains(all.get(kept - 1), zxid, endZxid);
         if (!empties && !holds) {
             throw new StorageException(
                     "the log in " + directory + " cannot be truncated after zxid " + Zxid.text(zxid)

@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
@@ -8,6 +9,7 @@ import io.zookit.spi.storage.StorageException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ final class SegmentedLogReader implements LogReader {
     // The zxid that must precede the next frame. Unknown when reading starts in the middle of a segment.
     private long lastZxid;
     private boolean lastZxidKnown;
+    private long length;
 
     /**
      * Creates a reader for the records after the given zxid.
@@ -43,6 +46,18 @@ final class SegmentedLogReader implements LogReader {
 
     @Override
     public boolean next() {
+        try {
+            return advance();
+        } catch (CorruptStorageException corrupt) {
+            LogSegment current = segment;
+            if (current != null && !current.isDamaged()) {
+                current.damaged(corrupt);
+            }
+            throw corrupt;
+        }
+    }
+
+    private boolean advance() {
         FrameCursor frames = cursor == null ? openFirst() : cursor;
         while (frames != null) {
             while (frames.nextRecord()) {
@@ -58,7 +73,7 @@ final class SegmentedLogReader implements LogReader {
     private @Nullable FrameCursor openFirst() {
         LogSegment first = null;
         for (LogSegment candidate : log.get()) {
-            if (first == null || candidate.firstZxid() <= afterZxid) {
+            if (first == null || candidate.continues(afterZxid)) {
                 first = candidate;
             }
         }
@@ -67,23 +82,21 @@ final class SegmentedLogReader implements LogReader {
 
     private @Nullable FrameCursor open(LogSegment next, long offset) {
         closeVolume();
+        segment = next;
         DiskVolume opened;
         try {
             opened = DiskVolume.open(disk, next.path(), DiskCalls.Access.READ);
         } catch (StorageException e) {
-            List<LogSegment> all = log.get();
-            boolean isNewest = all.isEmpty() || all.get(all.size() - 1) == next;
-            if (isNewest || !(e.getCause() instanceof NoSuchFileException)) {
+            if (!(e.getCause() instanceof NoSuchFileException)) {
                 throw e;
             }
-            whenGone.accept(next);
-            return openFirst();
+            return afterMissing(next);
         }
         volume = opened;
+        length = opened.length();
         if (SegmentHeader.read(opened, next.firstZxid()).salt() != next.header().salt()) {
             throw changed();
         }
-        segment = next;
         if (offset == SegmentHeader.BYTES) {
             lastZxid = next.header().previousZxid();
             lastZxidKnown = true;
@@ -93,45 +106,69 @@ final class SegmentedLogReader implements LogReader {
         return frames;
     }
 
+    /** Starts with a later segment if a purge has deleted the first one. */
+    private @Nullable FrameCursor afterMissing(LogSegment gone) {
+        List<LogSegment> all = log.get();
+        if (all.contains(gone)) {
+            if (!PurgedFiles.wasPurged(disk, all.stream().map(LogSegment::path).toList(), gone.path())) {
+                throw new CorruptStorageException(gone.path() + " is missing");
+            }
+            whenGone.accept(gone);
+        }
+        if (cursor != null) {
+            throw changed();
+        }
+        return openFirst();
+    }
+
     /** Returns the cursor positioned at the next frame, or {@code null} if there is none yet. */
     private @Nullable FrameCursor nextFrame(FrameCursor frames) {
-        LogSegment current = java.util.Objects.requireNonNull(segment);
+        LogSegment current = Objects.requireNonNull(segment);
         // Look up the next segment before reading the end offset of this one. The next segment becomes visible only
         // after the last frame of this segment, so no frame can be missed.
         LogSegment successor = successorOf(current);
-        long limit = current.readableEnd();
-        switch (frames.next(limit)) {
-            case FRAME -> {
-                if (lastZxidKnown && frames.previousZxid() != lastZxid) {
-                    throw damaged(current, frames, "the frame does not follow the one before it");
-                }
-                current.index().note(frames.firstZxid(), frames.offset());
-                lastZxid = frames.lastZxid();
-                lastZxidKnown = true;
-                return frames;
+        long end = current.readableEnd();
+        if (end > length) {
+            length = Objects.requireNonNull(volume).length();
+        }
+        long limit = Math.min(end, length);
+        // Damage matters only if it hides a record after this zxid.
+        long passed = Math.max(lastZxid, afterZxid);
+        if (frames.next(limit) != FrameCursor.Step.FRAME) {
+            if (successor == null && frames.offset() >= end) {
+                return null;
             }
-            case BAD -> throw damaged(current, frames, frames.problem());
-            case END -> {
-                if (successor == null) {
-                    if (frames.offset() < limit) {
-                        throw damaged(current, frames, "no frame starts at this offset");
-                    }
-                    return null;
-                }
-                if (lastZxid != successor.header().previousZxid()) {
-                    if (!log.get().contains(current)) {
-                        throw changed();
-                    }
-                    throw damaged(
-                            current,
-                            frames,
-                            "no frame starts at this offset, but the next log file follows zxid "
-                                    + Zxid.text(successor.header().previousZxid()));
-                }
+            if (successor != null && successor.continues(passed)) {
                 return open(successor, SegmentHeader.BYTES);
             }
+            StorageException failure = failureAt(current, frames, successor);
+            if (!frames.resynchronize(limit) || frames.previousZxid() > passed) {
+                throw failure;
+            }
         }
-        throw new IllegalStateException("unhandled read step");
+        if (lastZxidKnown && (frames.previousZxid() < lastZxid || frames.previousZxid() > passed)) {
+            throw damaged(current, frames, "the frame does not follow the one before it");
+        }
+        current.index().note(frames.firstZxid(), frames.offset());
+        lastZxid = frames.lastZxid();
+        lastZxidKnown = true;
+        return frames;
+    }
+
+    private StorageException failureAt(LogSegment current, FrameCursor frames, @Nullable LogSegment successor) {
+        if (!log.get().contains(current)) {
+            return changed();
+        }
+        if (successor == null) {
+            return damaged(current, frames, frames.problem());
+        }
+        return successor.header().previousSegment() != current.firstZxid()
+                ? LogRecovery.missingBefore(successor)
+                : damaged(
+                        current,
+                        frames,
+                        frames.problem() + ", but the next log file follows zxid "
+                                + Zxid.text(successor.previousZxid()));
     }
 
     private @Nullable LogSegment successorOf(LogSegment current) {
@@ -148,7 +185,7 @@ final class SegmentedLogReader implements LogReader {
     }
 
     private static StorageException changed() {
-        return new StorageException("the log was truncated during the read; retry the read", null);
+        return new StorageException("the log was purged or truncated during the read; retry the read", null);
     }
 
     @Override

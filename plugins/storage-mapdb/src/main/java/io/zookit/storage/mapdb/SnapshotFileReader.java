@@ -1,6 +1,5 @@
 package io.zookit.storage.mapdb;
 
-import io.zookit.disk.Remedies;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.StorageException;
@@ -196,7 +195,6 @@ final class SnapshotFileReader {
     }
 
     private CorruptStorageException damaged(String problem, @Nullable Throwable cause) {
-        return new CorruptStorageException(
-                volume.path() + " is damaged at block " + sequence + ": " + problem + "; " + Remedies.SNAPSHOT, cause);
+        return new CorruptStorageException(volume.path() + " is damaged at block " + sequence + ": " + problem, cause);
     }
 }

@@ -1,10 +1,14 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The format of new snapshots. A directory stores its format as a value, because the newest snapshot does not show it:
@@ -17,8 +21,17 @@ enum SnapshotFormat {
     /** The name of the setting and of the stored value. */
     static final String NAME = "snapshotFormat";
 
-    static SnapshotFormat stored(ValueStore values) {
-        return Arrays.equals(values.get(NAME), BLOCKS.bytes()) ? BLOCKS : RECORDS;
+    private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotFormat.class);
+
+    /** Returns the directory's format. Replaces a corrupt value with the format that every release reads. */
+    static SnapshotFormat stored(ValueStore values, Consumer<String> repairs) {
+        try {
+            return Arrays.equals(values.get(NAME), BLOCKS.bytes()) ? BLOCKS : RECORDS;
+        } catch (CorruptStorageException corrupt) {
+            values.put(NAME, RECORDS.bytes());
+            repairs.accept(corrupt.getMessage() + "; new snapshots use the configured format, or else records");
+            return RECORDS;
+        }
     }
 
     /**
@@ -27,7 +40,7 @@ enum SnapshotFormat {
      * @param configured the value of the setting, or null to keep the directory's format
      */
     static SnapshotFormat select(@Nullable SnapshotFormat configured, ValueStore values) {
-        SnapshotFormat stored = stored(values);
+        SnapshotFormat stored = stored(values, LOGGER::warn);
         if (configured == null || configured == stored) {
             return stored;
         }

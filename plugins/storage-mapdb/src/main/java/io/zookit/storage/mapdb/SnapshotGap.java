@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
@@ -21,15 +22,19 @@ final class SnapshotGap {
     private volatile long end;
 
     /**
-     * Loads the stored end of the gap.
-     *
-     * @throws io.zookit.spi.storage.CorruptStorageException if the stored value is corrupt
+     * Loads the stored end of the gap. If it is corrupt, a gap may precede any record, so the last one takes its place.
      */
-    SnapshotGap(SnapshotStore snapshots, ValueStore values) {
+    SnapshotGap(SnapshotStore snapshots, ValueStore values, long lastZxid, List<String> repairs) {
         this.snapshots = snapshots;
         this.values = values;
-        byte[] stored = values.get(NAME);
-        end = stored == null ? 0 : Long.parseUnsignedLong(new String(stored, StandardCharsets.US_ASCII), HEX);
+        try {
+            byte[] stored = values.get(NAME);
+            end = stored == null ? 0 : Long.parseUnsignedLong(new String(stored, StandardCharsets.US_ASCII), HEX);
+        } catch (CorruptStorageException corrupt) {
+            save(lastZxid);
+            repairs.add(corrupt.getMessage() + "; members that are behind zxid " + Zxid.text(lastZxid)
+                    + " will receive a snapshot");
+        }
     }
 
     /** Returns the zxid of the first record after the gap, or 0 if there is no gap. */

@@ -75,6 +75,11 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
         }
     }
 
+    /** Returns the preallocated length, or 0 if the file grows. */
+    long filledBytes() {
+        return isFilled ? bytes : 0;
+    }
+
     /** Closes and deletes the file. */
     void discard(DiskCalls disk) {
         volume.close();

@@ -1,5 +1,6 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.disk.DiskBlocks;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -57,6 +58,27 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
             }
         }
         return -1;
+    }
+
+    /**
+     * Returns whether the file ends within a frame although it has durably been longer. A preallocated file is shortened
+     * only to the end of a frame. A growing file is written in whole blocks, so a power failure leaves at least the
+     * block that was synced last.
+     *
+     * @param length the length of the file
+     * @param end the end of the valid frames
+     * @param synced the synced offset of the last valid frame
+     */
+    static boolean isTruncated(DiskVolume volume, SegmentHeader header, long length, long end, long synced) {
+        if (end == SegmentHeader.BYTES && length < DiskBlocks.BYTES) {
+            return true;
+        }
+        ByteBuffer frame = ByteBuffer.allocate(FrameLayout.HEADER_BYTES);
+        volume.getData(end, frame.array(), 0, (int) Math.min(frame.capacity(), length - end));
+        int frameLength = frame.getInt(FrameLayout.LENGTH);
+        boolean cutsRecords = frameLength > FrameLayout.HEADER_BYTES && FrameLayout.padded(frameLength) > length - end;
+        long durable = frame.getLong(FrameLayout.SYNCED_OFFSET) == end ? end : synced;
+        return cutsRecords && length < Math.max(header.filledBytes(), DiskBlocks.roundUp(durable));
     }
 
     /** Returns whether non-zero data follows the last valid frame. */

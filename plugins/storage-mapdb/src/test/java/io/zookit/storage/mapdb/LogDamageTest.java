@@ -123,7 +123,7 @@ final class LogDamageTest {
         storage.close();
         assertTrue(
                 e.getMessage().contains("log.0000000000000007 is damaged at offset " + offset + ":"), e.getMessage());
-        assertTrue(e.getMessage().contains("restore the file from a backup"), e.getMessage());
+        assertTrue(e.getMessage().endsWith("shows that it was synced"), e.getMessage());
     }
 
     @Test

@@ -90,7 +90,8 @@ public interface TransactionLog {
     LogReader read(long afterZxid);
 
     /**
-     * Durably removes every record with a greater zxid. All appended records must have been synced.
+     * Durably removes every record with a greater zxid. All appended records must have been synced. If the record to keep
+     * is corrupt and a valid snapshot has its zxid, the log may become empty instead.
      *
      * @param zxid the last record to keep, or 0 to empty the log
      * @throws StorageException if the log does not end with that record afterwards, or if that cannot be determined
