@@ -15,6 +15,7 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Adapts the pipeline to the consensus of an ensemble. Passes transactions to the log ring and all other events to the
@@ -214,6 +216,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     @Override
     public void takeSnapshot(long atLeastZxid) {
         tasks.addAndSchedule(() -> stages.snapshots.request(atLeastZxid));
+    }
+
+    @Override
+    public void takeSnapshot(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
+        tasks.addAndSchedule(() -> stages.snapshots.request(atLeastZxid, fallback));
     }
 
     @Override

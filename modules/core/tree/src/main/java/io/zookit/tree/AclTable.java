@@ -58,6 +58,11 @@ final class AclTable {
         }
     }
 
+    /** Returns the distinct ACLs in use. */
+    List<List<Acl>> all() {
+        return List.copyOf(byValue.keySet());
+    }
+
     /** Returns the number of distinct ACLs in use. */
     int size() {
         return byValue.size();

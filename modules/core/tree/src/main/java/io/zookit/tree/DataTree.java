@@ -130,6 +130,11 @@ public final class DataTree {
         return znodes.owners.ephemeralCount();
     }
 
+    /** Returns the distinct ACLs in use. */
+    public List<List<Acl>> acls() {
+        return znodes.acls.all();
+    }
+
     /** Returns the number of distinct ACLs in use. */
     public int aclCount() {
         return znodes.aclCount();

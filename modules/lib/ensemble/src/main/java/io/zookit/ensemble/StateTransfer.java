@@ -3,6 +3,7 @@ package io.zookit.ensemble;
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;
 import io.zookit.zab.ZabNode;
 import java.util.LinkedHashMap;
@@ -25,10 +26,12 @@ final class StateTransfer {
     private final MemberLinks links;
 
     /** The transfers that are waiting for a new snapshot, by link id. */
-    private final Map<Long, Runnable> waiting = new LinkedHashMap<>();
+    private final Map<Long, Request> waiting = new LinkedHashMap<>();
 
     /** The zxid of the newest snapshot if it could not be read for sending, otherwise 0. */
     private long damagedZxid;
+
+    private record Request(long link, long atLeastZxid, boolean blocks) {}
 
     StateTransfer(EnsembleReplica replica, StoredHistory history, StorageBridge bridge, MemberLinks links) {
         this.replica = replica;
@@ -68,16 +71,44 @@ final class StateTransfer {
     }
 
     private void takeSnapshot(long name, long atLeastZxid, boolean blocks) {
-        waiting.put(name, () -> sendSnapshot(name, atLeastZxid, blocks));
-        replica.takeSnapshot(atLeastZxid);
+        waiting.put(name, new Request(name, atLeastZxid, blocks));
+        replica.takeSnapshot(atLeastZxid, snapshot -> bridge.report(node -> sendFromMemory(snapshot)));
+    }
+
+    /** Sends a snapshot that the replica cannot store to the learner that has waited longest. The others request another. */
+    private void sendFromMemory(StreamedSnapshot snapshot) {
+        if (!trySend(snapshot)) {
+            snapshot.close();
+        }
+        retryWaiting();
+    }
+
+    private boolean trySend(StreamedSnapshot snapshot) {
+        for (Request request : List.copyOf(waiting.values())) {
+            TransferLink link = links.transfer(request.link());
+            if (link != null && snapshot.zxid() >= request.atLeastZxid()) {
+                LOG.info(
+                        "Sending snapshot at zxid {} to {} from memory, because it cannot be stored",
+                        Zxid.text(snapshot.zxid()),
+                        link.peer());
+                waiting.remove(request.link());
+                link.send(new StreamedSnapshotSender(snapshot, bridge, request.link(), request.blocks()));
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Resumes the waiting transfers after the replica has taken a snapshot. */
     void snapshotTaken() {
         damagedZxid = 0;
-        List<Runnable> transfers = List.copyOf(waiting.values());
+        retryWaiting();
+    }
+
+    private void retryWaiting() {
+        List<Request> requests = List.copyOf(waiting.values());
         waiting.clear();
-        transfers.forEach(Runnable::run);
+        requests.forEach(request -> sendSnapshot(request.link(), request.atLeastZxid(), request.blocks()));
     }
 
     /**

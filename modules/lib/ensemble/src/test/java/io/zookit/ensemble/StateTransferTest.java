@@ -1,12 +1,19 @@
 package io.zookit.ensemble;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.Acl;
 import io.zookit.model.Zxid;
+import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -15,12 +22,14 @@ import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.zab.ZabNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +46,7 @@ class StateTransferTest {
     private final List<Long> wanted = new ArrayList<>();
     private final List<Outgoing> sent = new ArrayList<>();
     private final List<Consumer<ZabNode>> reports = new ArrayList<>();
+    private @Nullable Object fallback;
     private @Nullable StorageException failure;
     private final SnapshotStore snapshots = of(SnapshotStore.class, (method, arguments) -> {
         if (method.equals("read") && failure != null) {
@@ -46,7 +56,11 @@ class StateTransferTest {
     });
     private final EnsembleReplica replica = of(EnsembleReplica.class, (method, arguments) -> switch (method) {
         case "storage" -> of(Storage.class, (call, unused) -> call.equals("log") ? storage.log() : snapshots);
-        case "takeSnapshot" -> wanted.add((Long) arguments[0]) ? null : null;
+        case "takeSnapshot" -> {
+            wanted.add((Long) arguments[0]);
+            fallback = arguments[1];
+            yield null;
+        }
         default -> null;
     });
     private final TransferLink link = of(
@@ -159,5 +173,60 @@ class StateTransferTest {
         transfer.roleChanged(Role.LOOKING);
         snapshotIsTaken();
         assertEquals(List.of(), sent);
+    }
+
+    @Test
+    void learnersTakeTurnsIfNoSnapshotCanBeStored() throws IOException {
+        transfer.sendSnapshot(LEARNER + 1, ZXID, false);
+        offer(ZXID);
+        assertEquals(1, sent.size());
+        assertEquals(3, wanted.size(), "the second learner requests another snapshot");
+        InitialState second = offer(ZXID + 1);
+
+        ByteArrayOutputStream streamed = new ByteArrayOutputStream();
+        try (Outgoing sender = sent.get(1)) {
+            assertFalse(sender.writeNext(of(TransferOutput.class, (method, arguments) -> streamed)));
+        }
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        SnapshotStream.writeTransfer(second::read, false, stored);
+        assertArrayEquals(stored.toByteArray(), streamed.toByteArray());
+        assertTrue(second.closed().get());
+        assertEquals(1, reports.size());
+    }
+
+    @Test
+    void aStreamedSnapshotThatIsTooOldOrTooLateIsClosed() {
+        assertTrue(offer(ZXID - 1).closed().get());
+        assertEquals(List.of(ZXID, ZXID), wanted);
+        transfer.roleChanged(Role.LOOKING);
+        assertTrue(offer(ZXID).closed().get());
+        assertEquals(List.of(), sent);
+    }
+
+    @SuppressWarnings("unchecked")
+    private InitialState offer(long zxid) {
+        InitialState snapshot = new InitialState(zxid, new AtomicBoolean());
+        ((Consumer<StreamedSnapshot>) fallback).accept(snapshot);
+        reports.remove(0).accept(null);
+        return snapshot;
+    }
+
+    private record InitialState(long zxid, AtomicBoolean closed) implements StreamedSnapshot {
+        @Override
+        public List<List<Acl>> acls() {
+            return List.of(Acl.OPEN_UNSAFE, Acl.READ_UNSAFE);
+        }
+
+        @Override
+        public void read(SnapshotSink sink) {
+            sink.session(1, 4_000);
+            SnapshotSender.initialState(sink);
+            sink.end(null);
+        }
+
+        @Override
+        public void close() {
+            closed.set(true);
+        }
     }
 }

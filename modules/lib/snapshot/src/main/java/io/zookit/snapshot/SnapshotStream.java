@@ -3,6 +3,7 @@ package io.zookit.snapshot;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.snapshot.SnapshotEncoder.Session;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.SnapshotSink;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -71,8 +72,7 @@ public final class SnapshotStream {
     public static void writeTransfer(Consumer<SnapshotSink> content, boolean blocks, OutputStream out)
             throws IOException {
         SnapshotAclTable table = new SnapshotAclTable();
-        ToLongFunction<List<Acl>> numbers =
-                acl -> acl.equals(Acl.OPEN_UNSAFE) ? SnapshotLayout.OPEN_ACL : table.of(acl);
+        ToLongFunction<List<Acl>> numbers = transferNumbers(table);
         Pass first = new Pass(numbers, null, blocks ? out : null).over(content);
         if (first.blocks != null) {
             first.blocks.end(first.digest);
@@ -83,6 +83,33 @@ public final class SnapshotStream {
             encoder.endTransfer();
         }
         out.flush();
+    }
+
+    /** Like {@link #writeTransfer(Consumer, boolean, OutputStream)}, for a snapshot that can be read only once. */
+    public static void writeStreamed(StreamedSnapshot snapshot, boolean blocks, OutputStream out) throws IOException {
+        SnapshotAclTable table = new SnapshotAclTable();
+        ToLongFunction<List<Acl>> numbers = transferNumbers(table);
+        SnapshotEncoder encoder = new SnapshotEncoder(out);
+        Pass pass = new Pass(numbers, encoder, blocks ? out : null);
+        if (!blocks) {
+            snapshot.acls().stream().filter(acl -> !acl.equals(Acl.OPEN_UNSAFE)).forEach(table::of);
+            pass.unwrittenTable = table;
+        }
+        try {
+            snapshot.read(pass);
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+        if (pass.blocks != null) {
+            pass.blocks.end(pass.digest);
+        } else {
+            encoder.endTransfer();
+        }
+        out.flush();
+    }
+
+    private static ToLongFunction<List<Acl>> transferNumbers(SnapshotAclTable table) {
+        return acl -> acl.equals(Acl.OPEN_UNSAFE) ? SnapshotLayout.OPEN_ACL : table.of(acl);
     }
 
     /**
@@ -96,6 +123,9 @@ public final class SnapshotStream {
         private final @Nullable OutputStream blockStream;
         private @Nullable BlockTransferWriter blocks;
         private @Nullable Long digest;
+
+        /** Set if this pass must write the sessions and this table before the first znode. */
+        private @Nullable SnapshotAclTable unwrittenTable;
 
         Pass(ToLongFunction<List<Acl>> numbers, @Nullable SnapshotEncoder encoder, @Nullable OutputStream blockStream) {
             this.numbers = numbers;
@@ -122,6 +152,10 @@ public final class SnapshotStream {
             long number = numbers.applyAsLong(acl);
             try {
                 if (encoder != null) {
+                    if (unwrittenTable != null) {
+                        encoder.beginBody(sessions, unwrittenTable);
+                        unwrittenTable = null;
+                    }
                     encoder.node(path, data, number, stat);
                 }
             } catch (IOException failure) {

@@ -5,6 +5,7 @@ import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Intercepts the calls from a server's ZAB implementation to its request pipeline, and reports them to the event trace
@@ -113,6 +115,12 @@ final class ObservedReplica implements EnsembleReplica {
     @Override
     public void takeSnapshot(long atLeastZxid) {
         shipped.takeSnapshot(atLeastZxid);
+    }
+
+    /** Omits the fallback, because reading a streamed snapshot would block the simulation's only thread. */
+    @Override
+    public void takeSnapshot(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
+        takeSnapshot(atLeastZxid);
     }
 
     @Override

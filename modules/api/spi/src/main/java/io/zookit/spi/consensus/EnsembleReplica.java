@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The callbacks through which an ensemble consensus drives the local server (the replica), in addition to those of
@@ -99,6 +100,17 @@ public interface EnsembleReplica extends Replica {
      * @param atLeastZxid the lowest zxid that the snapshot may have
      */
     void takeSnapshot(long atLeastZxid);
+
+    /**
+     * Like {@link #takeSnapshot(long)}, with a fallback for a snapshot that does not fit on the disk or cannot be
+     * written. Each call replaces the fallback of the previous call.
+     *
+     * @param fallback is called at most once, on any thread, and possibly when no learner is waiting any more. It must not
+     *     block, and is responsible for closing the snapshot
+     */
+    default void takeSnapshot(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
+        takeSnapshot(atLeastZxid);
+    }
 
     /**
      * Delivers a request that a learner has forwarded to the leader. The replica must handle requests in arrival order.

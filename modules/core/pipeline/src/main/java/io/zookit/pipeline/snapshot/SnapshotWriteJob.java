@@ -6,11 +6,7 @@ import io.zookit.pipeline.schedule.Workers;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import io.zookit.wire.BlockContent;
-import io.zookit.wire.BlockEncoder;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>A <em>chunk</em> is a batch of captured znodes, and the <em>worker</em> is the background thread that runs this
  * job.
  */
-final class SnapshotWriteJob implements Workers.Job {
+final class SnapshotWriteJob extends SnapshotOutput implements Workers.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriteJob.class);
 
     /** How often a finished snapshot checks whether the log has reached its zxid. */
@@ -32,25 +28,18 @@ final class SnapshotWriteJob implements Workers.Job {
     private final Storage storage;
     private final Purger purger;
     private final long zxid;
-    private final long hashSalt;
     private final BooleanSupplier isLogged;
-    private final List<OpenSession> sessions;
     private final ServerClock clock;
     private final Statistics statistics;
     private final Runnable announce;
     private final Runnable announceTaken;
-    private final LinkedBlockingQueue<SnapshotChunk> chunks = new LinkedBlockingQueue<>();
-    private final AtomicLong waitingBytes = new AtomicLong();
     private Workers.@Nullable Worker worker;
-    private volatile @Nullable Long digest;
-    private volatile boolean complete;
-    private volatile boolean aborted;
+    private volatile boolean failed;
     private volatile boolean over;
     private volatile boolean writesBlocks;
 
     // The following fields are used only by the worker.
     private @Nullable SnapshotWriter writer;
-    private @Nullable BlockEncoder blocks;
     private long beganMillis;
 
     /**
@@ -70,20 +59,16 @@ final class SnapshotWriteJob implements Workers.Job {
             Statistics statistics,
             Runnable announce,
             Runnable announceTaken) {
+        super(hashSalt, sessions, announce);
         this.storage = storage;
         this.purger = purger;
         this.zxid = zxid;
-        this.hashSalt = hashSalt;
         this.isLogged = isLogged;
-        this.sessions = sessions;
         this.clock = clock;
         this.statistics = statistics;
         this.announce = announce;
         this.announceTaken = announceTaken;
     }
-
-    /** A session as stored in the snapshot. */
-    record OpenSession(long id, int timeoutMillis) {}
 
     /** Starts the job. If no thread can be created, the snapshot fails without affecting the state thread. */
     void start(Workers workers) {
@@ -96,6 +81,7 @@ final class SnapshotWriteJob implements Workers.Job {
     }
 
     private void failed(Throwable failure) {
+        failed = true;
         statistics.snapshotFailures().incrementAndGet();
         LOG.error(
                 "snapshot of zxid 0x{} failed; the transaction log still contains all data",
@@ -103,41 +89,13 @@ final class SnapshotWriteJob implements Workers.Job {
                 failure);
     }
 
-    /** Sets the digest of the tree at the snapshot's zxid. */
-    void digest(@Nullable Long value) {
-        digest = value;
+    /** Returns whether the snapshot could not be written. */
+    boolean hasFailed() {
+        return failed;
     }
 
-    /** Queues a chunk for writing. */
-    void add(SnapshotChunk chunk) {
-        waitingBytes.addAndGet(chunk.bytes());
-        chunks.add(chunk);
-        wake();
-    }
-
-    /** Returns the number of queued chunks. */
-    int waiting() {
-        return chunks.size();
-    }
-
-    /** Returns the heap that the chunks retain until they are written. */
-    long waitingBytes() {
-        return waitingBytes.get();
-    }
-
-    /** Signals that all chunks have been queued. */
-    void finish() {
-        complete = true;
-        wake();
-    }
-
-    /** Aborts the snapshot. */
-    void abort() {
-        aborted = true;
-        wake();
-    }
-
-    private void wake() {
+    @Override
+    void wake() {
         if (worker != null) {
             worker.wake();
         }
@@ -148,7 +106,7 @@ final class SnapshotWriteJob implements Workers.Job {
         return writesBlocks;
     }
 
-    /** Returns whether the job has ended, successfully or not. */
+    @Override
     boolean isOver() {
         return over;
     }
@@ -161,13 +119,13 @@ final class SnapshotWriteJob implements Workers.Job {
 
     @Override
     public long work() {
-        if (complete && !aborted && chunks.isEmpty() && !isLogged.getAsBoolean()) {
+        if (isComplete() && !isAborted() && waiting() == 0 && !isLogged.getAsBoolean()) {
             return LOG_POLL_MILLIS;
         }
         boolean ends = true;
         try {
-            ends = aborted || !write();
-            return ends ? Workers.OVER : chunks.isEmpty() && !complete ? Workers.UNTIL_WOKEN : 0;
+            ends = isAborted() || !write();
+            return ends ? Workers.OVER : waiting() == 0 && !isComplete() ? Workers.UNTIL_WOKEN : 0;
         } catch (RuntimeException failure) {
             failed(failure);
             return Workers.OVER;
@@ -186,8 +144,8 @@ final class SnapshotWriteJob implements Workers.Job {
         } catch (RuntimeException failure) {
             LOG.warn("Failed to remove an incomplete snapshot", failure);
         } finally {
-            chunks.clear();
-            blocks = null;
+            discardChunks();
+            discardEncoder();
             over = true;
             announce.run();
         }
@@ -201,35 +159,13 @@ final class SnapshotWriteJob implements Workers.Job {
             current = storage.snapshots().write(zxid);
             writer = current;
             writesBlocks = current.acceptsBlocks();
-            blocks = writesBlocks ? new BlockEncoder(hashSalt, current::block) : null;
-            for (OpenSession session : sessions) {
-                current.session(session.id(), session.timeoutMillis());
-            }
+            writeSessions(current);
         }
-        boolean everythingAdded = complete;
-        SnapshotChunk next = chunks.poll();
-        if (next != null) {
-            next.writeTo(blocks == null ? records(current) : blocks, () -> aborted);
-            waitingBytes.addAndGet(-next.bytes());
-            announce.run();
-        } else if (everythingAdded && isLogged.getAsBoolean()) {
-            if (blocks != null) {
-                blocks.flush();
-            }
-            current.end(digest);
+        boolean more = writeNext(current, isLogged);
+        if (!more) {
             written();
-            return false;
         }
-        return true;
-    }
-
-    /** Checks for an abort before each record, because every leaf repeats the path of its parent. */
-    private BlockContent records(SnapshotWriter target) {
-        return (path, data, acl, stat) -> {
-            if (!aborted) {
-                target.node(path, data, acl, stat);
-            }
-        };
+        return more;
     }
 
     private void written() {

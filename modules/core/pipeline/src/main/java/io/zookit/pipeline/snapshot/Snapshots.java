@@ -9,7 +9,9 @@ import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;
+import io.zookit.tree.DataTree;
 import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,8 @@ import org.slf4j.LoggerFactory;
  * Takes periodic snapshots without pausing the server. The state thread traverses the tree in short time slices between
  * requests, and a worker writes the captured znodes. A znode that changes during the traversal is captured before the
  * change is applied, so a snapshot is exactly the state at one zxid.
+ *
+ * <p>If a learner needs a snapshot that cannot be stored, the same traversal feeds a {@link LearnerSnapshot}.
  *
  * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
@@ -115,6 +120,11 @@ public final class Snapshots implements AutoCloseable {
     private boolean warnedOfRoom;
     private boolean suspended;
     private volatile @Nullable SnapshotWriteJob writeJob;
+
+    /** The snapshot that is being sent from memory. No other snapshot starts until it has ended. */
+    private volatile @Nullable LearnerSnapshot stream;
+
+    private @Nullable StreamRequest streamRequest;
     private SnapshotChunk chunk = new SnapshotChunk();
     private final ArrayDeque<SnapshotChunk> pendingChunks = new ArrayDeque<>();
 
@@ -127,6 +137,8 @@ public final class Snapshots implements AutoCloseable {
     private long traversedBytes;
 
     private long retainedBytesMax = RETAINED_BYTES_DEFAULT;
+
+    private record StreamRequest(long atLeastZxid, Consumer<StreamedSnapshot> receiver) {}
 
     /**
      * Creates the snapshot scheduler.
@@ -201,16 +213,44 @@ public final class Snapshots implements AutoCloseable {
     public void endCycle(long nowMillis) {
         keepRoom();
         informPurger(nowMillis);
+        superviseStream(nowMillis);
         if (walk != null) {
             continueWalk(walk, nowMillis);
-        } else if ((isDue() || isWanted() || isDueToFreeSpace(nowMillis))
-                && (writeJob == null || writeJob.isOver())
-                && hasRoom()) {
-            begunMillis = nowMillis;
-            begin();
+        } else if (stream == null) {
+            beginIfDue(nowMillis);
         }
         if (backpressure.update(walk == null ? 0 : pendingBytes - traversedBytes, retainedBytesMax, nowMillis)) {
             announce.run();
+        }
+    }
+
+    private void beginIfDue(long nowMillis) {
+        SnapshotWriteJob previous = writeJob;
+        if (previous != null && !previous.isOver()) {
+            return;
+        }
+        if ((isDue() || isWanted() || isDueToFreeSpace(nowMillis)) && hasRoom()) {
+            begunMillis = nowMillis;
+            begin();
+        } else if (streamRequest != null
+                && state.tree().lastZxid() >= streamRequest.atLeastZxid()
+                && (isWanted() || (previous != null && previous.hasFailed()))) {
+            beginStream(streamRequest.receiver());
+        }
+    }
+
+    private void superviseStream(long nowMillis) {
+        LearnerSnapshot current = stream;
+        if (current == null) {
+            return;
+        }
+        current.checkProgress(nowMillis);
+        if (current.isOver()) {
+            if (walk != null) {
+                abort(walk, current);
+            }
+            current.discardChunks();
+            stream = null;
         }
     }
 
@@ -231,6 +271,12 @@ public final class Snapshots implements AutoCloseable {
     public void request(long atLeastZxid) {
         boolean isQueued = walk != null && wantedZxid != NOT_WANTED;
         wantedZxid = isQueued ? Math.max(wantedZxid, atLeastZxid) : atLeastZxid;
+    }
+
+    /** Requests a snapshot for a learner. If it cannot be stored, the fallback receives one that is read from memory. */
+    public void request(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
+        request(atLeastZxid);
+        streamRequest = new StreamRequest(atLeastZxid, fallback);
     }
 
     /**
@@ -300,6 +346,10 @@ public final class Snapshots implements AutoCloseable {
         }
         if (current != null) {
             current.abort();
+        }
+        LearnerSnapshot sending = stream;
+        if (sending != null) {
+            sending.abort();
         }
         purger.suspend();
         if (current != null) {
@@ -400,11 +450,15 @@ public final class Snapshots implements AutoCloseable {
         return state.tree().approximateDataBytes() + (long) state.tree().nodeCount() * BYTES_PER_NODE;
     }
 
-    private void begin() {
-        List<SnapshotWriteJob.OpenSession> sessions = new ArrayList<>();
+    private List<SnapshotOutput.OpenSession> openSessions() {
+        List<SnapshotOutput.OpenSession> sessions = new ArrayList<>();
         state.sessions()
-                .forEach(session -> sessions.add(new SnapshotWriteJob.OpenSession(
+                .forEach(session -> sessions.add(new SnapshotOutput.OpenSession(
                         session.id(), isStandalone ? session.timeoutMillis() : session.loggedTimeoutMillis())));
+        return sessions;
+    }
+
+    private void begin() {
         long zxid = state.tree().lastZxid();
         BooleanSupplier isLogged = zxid == recoveredZxid ? () -> true : () -> syncedZxid.getAsLong() >= zxid;
         SnapshotWriteJob started = new SnapshotWriteJob(
@@ -413,7 +467,7 @@ public final class Snapshots implements AutoCloseable {
                 zxid,
                 state.tree().hashSalt(),
                 isLogged,
-                sessions,
+                openSessions(),
                 clock,
                 statistics,
                 announce,
@@ -432,6 +486,30 @@ public final class Snapshots implements AutoCloseable {
         wantedZxid = NOT_WANTED;
         reclaiming = false;
         rollLog.run();
+        beginWalk(started);
+    }
+
+    /** Leaves the schedule of the stored snapshots unchanged, including a request for one. */
+    private void beginStream(Consumer<StreamedSnapshot> receiver) {
+        LearnerSnapshot started;
+        synchronized (starting) {
+            // Without a role, the tree may contain uncommitted transactions.
+            if (suspended) {
+                return;
+            }
+            DataTree tree = state.tree();
+            started = new LearnerSnapshot(tree.lastZxid(), tree.acls(), tree.hashSalt(), openSessions(), announce);
+            stream = started;
+        }
+        streamRequest = null;
+        snapshotBytes = dataBytes();
+        bytesToCapture = snapshotBytes;
+        awaited = true;
+        beginWalk(started);
+        receiver.accept(started);
+    }
+
+    private void beginWalk(SnapshotOutput started) {
         pendingBytes = 0;
         traversedBytes = 0;
         walk = state.tree().startWalk(new Capture());
@@ -451,15 +529,18 @@ public final class Snapshots implements AutoCloseable {
 
     /** Passes the captured chunks to the worker, and traverses one slice if it is due. */
     private void continueWalk(SnapshotWalk walking, long nowMillis) {
-        SnapshotWriteJob current = Objects.requireNonNull(writeJob, "writing");
+        SnapshotOutput current = Objects.requireNonNull(stream != null ? stream : writeJob, "writing");
         handOver(current);
         boolean tooSlow = pendingBytes - traversedBytes > retainedBytesMax;
         if (current.isOver() || tooSlow) {
             abort(walking, current);
+            if (streamRequest != null && writeJob != null && writeJob.hasFailed()) {
+                announce.run();
+            }
         }
         if (tooSlow) {
             LOG.warn(
-                    "Snapshot aborted: znodes change faster than the disk writes the snapshot, and the old znode versions kept for the snapshot exceed {} bytes of heap. The snapshot will be retried",
+                    "Snapshot aborted: znodes change faster than the snapshot is written, and the old znode versions kept for the snapshot exceed {} bytes of heap. The snapshot will be retried",
                     retainedBytesMax);
             if (awaited) {
                 wantedZxid = Math.min(wantedZxid, walking.zxid());
@@ -491,10 +572,12 @@ public final class Snapshots implements AutoCloseable {
     public long nextDeadlineMillis(long nowMillis) {
         long resume =
                 walk != null && nowMillis < throttle.nextSliceMillis() ? throttle.nextSliceMillis() : Long.MAX_VALUE;
-        return Math.min(resume, backpressure.deadlineMillis());
+        LearnerSnapshot sending = stream;
+        long stall = sending == null ? Long.MAX_VALUE : sending.deadlineMillis();
+        return Math.min(Math.min(resume, stall), backpressure.deadlineMillis());
     }
 
-    private void slice(SnapshotWalk walking, SnapshotWriteJob current, long beganNanos) {
+    private void slice(SnapshotWalk walking, SnapshotOutput current, long beganNanos) {
         while (pendingChunks.isEmpty()) {
             if (walking.step(STEP_NODES)) {
                 finish(walking, current);
@@ -512,8 +595,8 @@ public final class Snapshots implements AutoCloseable {
         // chunk.
     }
 
-    private void finish(SnapshotWalk walking, SnapshotWriteJob current) {
-        if (walking.zxid() >= wantedZxid) {
+    private void finish(SnapshotWalk walking, SnapshotOutput current) {
+        if (stream == null && walking.zxid() >= wantedZxid) {
             reclaiming = false;
             // A learner that times out while it waits for this snapshot reconnects and requests it again.
             wantedZxid = NOT_WANTED;
@@ -527,7 +610,7 @@ public final class Snapshots implements AutoCloseable {
         current.finish();
     }
 
-    private void abort(SnapshotWalk walking, SnapshotWriteJob current) {
+    private void abort(SnapshotWalk walking, SnapshotOutput current) {
         walking.abort();
         walk = null;
         pendingChunks.clear();
@@ -543,7 +626,7 @@ public final class Snapshots implements AutoCloseable {
         }
     }
 
-    private void handOver(SnapshotWriteJob current) {
+    private void handOver(SnapshotOutput current) {
         while (!pendingChunks.isEmpty()
                 && current.waiting() < CHUNKS_WAITING_MAX
                 && current.waitingBytes() < BYTES_WAITING_MAX) {

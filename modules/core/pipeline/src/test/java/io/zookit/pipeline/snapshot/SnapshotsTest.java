@@ -1,6 +1,7 @@
 package io.zookit.pipeline.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.lmax.disruptor.EventHandler;
@@ -12,6 +13,7 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.NearlyFullStorage;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.pipeline.log.DiskSpaceMonitor;
 import io.zookit.pipeline.log.LogGrowthCounter;
@@ -21,19 +23,24 @@ import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +58,10 @@ class SnapshotsTest {
     private final DataTree tree = new DataTree(new TreeOptions(false, false));
     private final LogGrowthCounter log = new LogGrowthCounter(0, 0);
     private final SteppedWorker worker = new SteppedWorker();
+    private final NearlyFullStorage disk = new NearlyFullStorage();
+    private final DiskSpaceMonitor diskSpace = new DiskSpaceMonitor(disk, log, FreeSpaceFloor.NONE, () -> 0);
+    private final List<StreamedSnapshot> streams = new ArrayList<>();
+    private boolean storageFails;
     private long nowNanos;
     private int completed;
     private long snapshotZxid;
@@ -125,6 +136,89 @@ class SnapshotsTest {
         assertEquals(requestedZxid, snapshotZxid);
     }
 
+    @Test
+    void aLearnerGetsAStoredSnapshotWhileThereIsRoom() {
+        requestForLearner(100);
+
+        assertEquals(1, completed);
+        assertEquals(List.of(), streams);
+    }
+
+    @Test
+    void aLearnerGetsASnapshotFromMemoryIfTheDiskIsFull() throws Exception {
+        freeSpace(0);
+        Snapshots snapshots = requestForLearner(50_000);
+        StreamedSnapshot stream = streams.get(0);
+        assertEquals(5, stream.zxid());
+        assertTrue(stream.acls().contains(Acl.OPEN_UNSAFE));
+
+        FutureTask<Void> reader = new FutureTask<>(() -> {
+            stream.read(new CountingWriter(stream.zxid()));
+            return null;
+        });
+        new Thread(reader).start();
+        long frozenMillis = nowNanos / 1_000_000;
+        while (!reader.isDone()) {
+            snapshots.endCycle(frozenMillis);
+            Thread.yield();
+        }
+        reader.get();
+        assertEquals(1, completed);
+
+        freeSpace(1L << 30);
+        write(snapshots, SET, RECORD_BYTES, 0, 1_000);
+        assertEquals(2, completed, "the request for a stored snapshot remains");
+        assertEquals(1, streams.size());
+    }
+
+    @Test
+    void aLearnerGetsASnapshotFromMemoryIfStoringItFails() throws IOException {
+        storageFails = true;
+        requestForLearner(100);
+
+        streams.get(0).read(new CountingWriter(5));
+        assertEquals(1, completed);
+    }
+
+    @Test
+    void aLearnerThatDoesNotReadMakesWayForTheNext() {
+        freeSpace(0);
+        Snapshots snapshots = requestForLearner(50_000);
+        snapshots.request(5, streams::add);
+        write(snapshots, SET, RECORD_BYTES, 0, 10);
+        assertEquals(1, streams.size());
+
+        write(snapshots, SET, RECORD_BYTES, 0, (int) LearnerSnapshot.STALL_MILLIS_MAX);
+        assertEquals(2, streams.size());
+        assertThrows(IOException.class, () -> streams.get(0).read(new CountingWriter(5)));
+    }
+
+    @Test
+    void nothingIsSentFromMemoryAfterTheRoleHasEnded() {
+        freeSpace(0);
+        Snapshots snapshots = requestForLearner(100);
+        snapshots.suspend();
+        snapshots.request(5, streams::add);
+        write(snapshots, SET, RECORD_BYTES, 0, 10);
+
+        assertEquals(1, streams.size());
+        assertThrows(IOException.class, () -> streams.get(0).read(new CountingWriter(5)));
+        assertEquals(0, completed);
+    }
+
+    private void freeSpace(long bytes) {
+        disk.usableBytes(bytes);
+        diskSpace.floor(FreeSpaceFloor.fixed(1 << 20));
+        diskSpace.measure();
+    }
+
+    private Snapshots requestForLearner(int znodes) {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), znodes);
+        snapshots.request(5, streams::add);
+        write(snapshots, SET, RECORD_BYTES, 1, 20);
+        return snapshots;
+    }
+
     private void assertWithinBudget(int changes, int recordBytes) {
         long replayNanos =
                 ReplayBudget.replayNanos(longestReplay, longestReplay * changes, longestReplay * recordBytes, ZNODES);
@@ -153,12 +247,17 @@ class SnapshotsTest {
             loader.node("/" + number, ByteBuffer.allocate(100), Acl.OPEN_UNSAFE, stat);
         }
         loader.finish(0);
-        SnapshotStore store = answering(SnapshotStore.class, arguments -> new CountingWriter((Long) arguments[0]));
+        SnapshotStore store = answering(SnapshotStore.class, arguments -> {
+            if (storageFails) {
+                throw new StorageException("Disk quota exceeded", null);
+            }
+            return new CountingWriter((Long) arguments[0]);
+        });
         Storage storage = answering(Storage.class, arguments -> store);
         ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
         return new Snapshots(
                 new ServerContext(state, new ServerRole(true), new SteppingClock(), new Statistics(), null),
-                new DiskSpaceMonitor(storage, log, FreeSpaceFloor.NONE, () -> 0),
+                diskSpace,
                 storage,
                 log,
                 () -> {},
