@@ -82,6 +82,11 @@ public interface DiskCalls {
     /** Returns the free space available to a directory in bytes, as reported by the operating system. */
     long usableBytes(Path directory) throws IOException;
 
+    /** Returns whether two existing directories use the same free space. True by default. */
+    default boolean isSameVolume(Path directory, Path other) throws IOException {
+        return true;
+    }
+
     /** Returns the modification time of a file in milliseconds since 1970, or -1 if it is unknown. */
     default long writtenMillis(Path file) throws IOException {
         return -1;

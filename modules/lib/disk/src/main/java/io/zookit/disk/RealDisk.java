@@ -216,6 +216,20 @@ public final class RealDisk implements DiskCalls {
         return quirks.usableBytes(directory, volume.getUsableSpace(), volume.getTotalSpace());
     }
 
+    @Override
+    public boolean isSameVolume(Path directory, Path other) throws IOException {
+        FileStore first = Files.getFileStore(directory);
+        FileStore second = Files.getFileStore(other);
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+            return first.equals(second);
+        }
+        // Two bind mounts of one device are unequal file stores, and each Btrfs subvolume has its own device number.
+        boolean isOneDevice = Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
+                || (first.type().equals("btrfs") && first.name().equals(second.name()));
+        // A directory with a project quota reports that quota as its size.
+        return isOneDevice && first.getTotalSpace() == second.getTotalSpace();
+    }
+
     /** A file accessed through a file channel. */
     private record ChannelFile(FileChannel channel) implements DiskFile {
         @Override

@@ -1,5 +1,6 @@
 package io.zookit.disk;
 
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class StorageDirectories implements AutoCloseable {
     private @Nullable DirectoryLock data;
     private @Nullable DirectoryLock log;
     private @Nullable LogPlace logPlace;
+    private boolean sharesVolume;
 
     /**
      * Creates the object without accessing the disk.
@@ -44,6 +46,7 @@ public final class StorageDirectories implements AutoCloseable {
         data = first;
         new LogPlace(disk, data(), configuredLog).requireDirectory();
         log = holds(first, configuredLog) ? first : acquire(configuredLog);
+        sharesVolume = isOneVolume();
         logPlace = new LogPlace(disk, data(), log());
     }
 
@@ -142,6 +145,22 @@ public final class StorageDirectories implements AutoCloseable {
      */
     public long usableBytes() {
         return Math.min(usableBytes(data()), usableBytes(log()));
+    }
+
+    /** Returns the free space of the volumes of the two directories. */
+    public FreeSpace freeSpace() {
+        return sharesVolume
+                ? FreeSpace.shared(usableBytes())
+                : FreeSpace.separate(usableBytes(data()), usableBytes(log()));
+    }
+
+    private boolean isOneVolume() {
+        try {
+            return areOne() || disk.isSameVolume(data(), log());
+        } catch (IOException unknown) {
+            // This assumption never overestimates the free space.
+            return true;
+        }
     }
 
     private long usableBytes(Path directory) {

@@ -1,5 +1,6 @@
 package io.zookit.disk;
 
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
@@ -113,6 +114,11 @@ public abstract class StorageOnDisk implements Storage {
     @Override
     public final long usableBytes() {
         return directories.usableBytes();
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        return directories.freeSpace();
     }
 
     @Override

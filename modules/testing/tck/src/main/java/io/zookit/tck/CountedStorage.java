@@ -2,6 +2,7 @@ package io.zookit.tck;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
@@ -56,6 +57,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
     @Override
     public long usableBytes() {
         return given.usableBytes();
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        return given.freeSpace();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
@@ -40,6 +41,9 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     void howMuchRoomIsLeftCanBeAskedAtAnyTime() {
+        FreeSpace space = storage().freeSpace();
+        assertTrue(space.snapshotBytes() > 0 && space.logBytes() > 0, space::toString);
+        assertTrue(!space.isShared() || space.snapshotBytes() == space.logBytes(), space::toString);
         long room = storage().usableBytes();
         assertTrue(room > 0, "an open storage with " + room + " bytes of free space");
         records.append(log(), 1, 10);

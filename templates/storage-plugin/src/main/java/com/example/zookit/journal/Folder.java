@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -169,6 +170,17 @@ class Folder {
             return Files.getFileStore(path).getUsableSpace();
         } catch (IOException e) {
             throw failed("ask for the room of", path, e);
+        }
+    }
+
+    /** Compares names and sizes, because two mounts of one device are unequal file stores. */
+    final boolean sharesVolumeWith(Folder other) {
+        try {
+            FileStore first = Files.getFileStore(path);
+            FileStore second = Files.getFileStore(other.path);
+            return first.name().equals(second.name()) && first.getTotalSpace() == second.getTotalSpace();
+        } catch (IOException e) {
+            throw failed("find the volume of", path, e);
         }
     }
 

@@ -1,5 +1,6 @@
 package com.example.zookit.journal;
 
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
@@ -79,6 +80,14 @@ final class JournalStorage implements Storage {
     public long usableBytes() {
         requireOpen();
         return Math.min(data.usableBytes(), logs.usableBytes());
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        requireOpen();
+        return data.sharesVolumeWith(logs)
+                ? FreeSpace.shared(usableBytes())
+                : FreeSpace.separate(data.usableBytes(), logs.usableBytes());
     }
 
     private void requireOpen() {

@@ -49,6 +49,17 @@ public interface ForwardingStorage extends Storage {
         return wrapped().usableBytes();
     }
 
+    /** Forwards the call, unless the wrapper overrides {@link #usableBytes}, for example to enforce a quota. */
+    @Override
+    default FreeSpace freeSpace() {
+        try {
+            boolean forwards = getClass().getMethod("usableBytes").getDeclaringClass() == ForwardingStorage.class;
+            return forwards ? wrapped().freeSpace() : Storage.super.freeSpace();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("every storage has usableBytes", e);
+        }
+    }
+
     @Override
     default boolean purgeBeside(int count) {
         return wrapped().purgeBeside(count);

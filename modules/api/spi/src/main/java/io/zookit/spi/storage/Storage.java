@@ -58,6 +58,14 @@ public interface Storage extends AutoCloseable {
     }
 
     /**
+     * Returns the free space of each volume, and must be as fast as {@link #usableBytes}. By default the snapshots and the
+     * log share that space. Override this method if they can be on different volumes.
+     */
+    default FreeSpace freeSpace() {
+        return FreeSpace.shared(usableBytes());
+    }
+
+    /**
      * Purges old snapshots and log records without opening the storage, with the effect of {@link SnapshotStore#retain}
      * and {@link TransactionLog#purgeBefore}. A server in another process may have the storage open and must not be
      * affected. Called instead of {@link #open}.

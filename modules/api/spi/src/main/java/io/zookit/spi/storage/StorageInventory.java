@@ -6,7 +6,7 @@ import java.util.List;
  * Lists and measures the files of an open storage, so that the server can keep history within a disk budget. Another
  * process may purge files at any time. Thread-safe. Each method throws {@link StorageException} if the disk fails.
  *
- * <p>The server also calls {@link TransactionLog#unbrokenFrom} and {@link Storage#usableBytes} of such a storage from
+ * <p>The server also calls {@link TransactionLog#unbrokenFrom} and {@link Storage#freeSpace} of such a storage from
  * the thread that purges.
  */
 public interface StorageInventory {

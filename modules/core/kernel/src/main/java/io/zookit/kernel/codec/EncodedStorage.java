@@ -1,6 +1,7 @@
 package io.zookit.kernel.codec;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
@@ -136,6 +137,11 @@ public final class EncodedStorage implements Storage {
     @Override
     public long usableBytes() {
         return stored.usableBytes();
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        return stored.freeSpace();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.zookit.kernel.isolation;
 
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
@@ -98,6 +99,11 @@ public final class IsolatedStorage implements Storage {
     @Override
     public long usableBytes() {
         return context.call(given::usableBytes);
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        return context.call(given::freeSpace);
     }
 
     @Override

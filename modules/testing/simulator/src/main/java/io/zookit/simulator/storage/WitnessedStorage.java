@@ -2,6 +2,7 @@ package io.zookit.simulator.storage;
 
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
@@ -81,6 +82,11 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
     @Override
     public long usableBytes() {
         return storage.usableBytes();
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        return storage.freeSpace();
     }
 
     @Override
