@@ -46,11 +46,17 @@ groups:
         annotations:
           summary: "A sync takes {{ $value | humanize }} ms on {{ $labels.instance }}."
       - alert: ZooKeeperDiskNearlyFull
-        expr: 'bytes_before_free_space_floor < 2 * approximate_data_size'
+        expr: '(snapshot_bytes_before_free_space_floor or bytes_before_free_space_floor) < 2 * approximate_data_size'
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} will soon have no room for a snapshot."
+      - alert: ZooKeeperLogDiskNearlyFull
+        expr: 'log_bytes_before_free_space_floor < 64 * 1024 * 1024'
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} will soon have no room for its transaction log."
       - alert: ZooKeeperWritesRefused
         expr: 'increase(low_space_writes_rejected[5m]) > 0'
         for: 0m

@@ -271,7 +271,8 @@ final class NetworkKeys {
                     134_217_728,
                     "The free disk space below which writes fail with APIError (-100). Reads, deletes"
                             + " and closing sessions still work; 0 disables the check. If it is not set, the floor is"
-                            + " twice the snapshot size, between 16 MB and this default."),
+                            + " twice the snapshot size, between 16 MB and this default, or 16 MB on each volume"
+                            + " if the log has its own."),
             prefixed(
                     "limits.refuseWithOperationTimeout",
                     OWN_SWITCH,

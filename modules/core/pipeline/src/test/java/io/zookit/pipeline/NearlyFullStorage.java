@@ -1,5 +1,6 @@
 package io.zookit.pipeline;
 
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
@@ -9,6 +10,7 @@ import java.util.List;
 /** A storage that only says how much room it has. */
 public final class NearlyFullStorage implements Storage {
     private long usableBytes;
+    private long logBytes = -1;
     private int spaceChecks;
 
     /** There is no room yet. */
@@ -16,6 +18,16 @@ public final class NearlyFullStorage implements Storage {
 
     public void usableBytes(long bytes) {
         usableBytes = bytes;
+    }
+
+    /** Moves the log to a volume of its own. */
+    public void logBytes(long bytes) {
+        logBytes = bytes;
+    }
+
+    @Override
+    public FreeSpace freeSpace() {
+        return logBytes < 0 ? Storage.super.freeSpace() : FreeSpace.separate(usableBytes(), logBytes);
     }
 
     public int spaceChecks() {

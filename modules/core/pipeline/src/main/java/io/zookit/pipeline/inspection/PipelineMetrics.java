@@ -68,6 +68,10 @@ public final class PipelineMetrics {
         long room = facts.diskSpace().bytesBeforeFloor();
         if (room != Long.MAX_VALUE) {
             measurements.put("bytes_before_free_space_floor", room);
+            measurements.put(
+                    "snapshot_bytes_before_free_space_floor", facts.diskSpace().snapshotBytesBeforeFloor());
+            measurements.put(
+                    "log_bytes_before_free_space_floor", facts.diskSpace().logBytesBeforeFloor());
         }
         if (facts.ensemble() != null) {
             facts.ensemble().writeTo(measurements);

@@ -1,6 +1,7 @@
 package io.zookit.pipeline.log;
 
 import io.zookit.pipeline.limits.FreeSpaceFloor;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -10,6 +11,9 @@ import org.slf4j.LoggerFactory;
  * Monitors the free disk space of the storage. When the free space falls below a minimum, the <em>floor</em>, client
  * writes are rejected before the disk fills up. No data is lost, reads continue, and there is still space for deletions
  * and for closing sessions. The space that a snapshot in progress still needs is treated as used.
+ *
+ * <p>If the log has its own volume, each volume has the floor, and is charged only for its own files. The log then
+ * cannot use up the space for the next snapshot, so the floor does not grow with the data.
  *
  * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  *
@@ -32,7 +36,7 @@ public final class DiskSpaceMonitor {
     private long nextCheckMillis = Long.MIN_VALUE;
     private long loggedBytes;
     private long loggedBytesNextCheck = Long.MAX_VALUE;
-    private long usableBytes = Long.MAX_VALUE;
+    private FreeSpace free = FreeSpace.shared(Long.MAX_VALUE);
     private long reservedBytes;
     private boolean low;
     private boolean snapshotPostponed;
@@ -78,25 +82,33 @@ public final class DiskSpaceMonitor {
         if (floor.bytesMax() == 0) {
             return;
         }
-        floorBytes = floor.bytes(snapshotBytes.getAsLong());
+        free = storage.freeSpace();
+        floorBytes = floor.bytes(free.isShared() ? snapshotBytes.getAsLong() : 0);
         loggedBytes = logGrowth.bytes();
         loggedBytesNextCheck = loggedBytes + floorBytes / CHECKS_PER_FLOOR;
-        usableBytes = storage.usableBytes();
         boolean before = low;
-        low = usableBytes - reservedBytes < floorBytes;
+        low = roomByNow() < floorBytes;
         if (low && !before) {
             LOG.error(
-                    "Low disk space in {}: {} bytes free, the minimum is {} (limits.freeSpaceFloorBytes)."
+                    "Low disk space in {}: {} bytes free{}, the minimum is {} (limits.freeSpaceFloorBytes)."
                             + " Writes are rejected until disk space is freed",
                     storage.location(),
-                    usableBytes - reservedBytes,
+                    roomByNow(),
+                    fullerVolume(),
                     floorBytes);
         } else if (before && !low) {
             LOG.info(
                     "Disk space recovered in {}: {} bytes free; accepting writes again",
                     storage.location(),
-                    usableBytes);
+                    roomByNow());
         }
+    }
+
+    private String fullerVolume() {
+        if (free.isShared()) {
+            return "";
+        }
+        return logRoom() < snapshotRoom() ? " for the log" : " for snapshots";
     }
 
     /**
@@ -108,7 +120,8 @@ public final class DiskSpaceMonitor {
      * @param snapshotBytes the estimated size of the snapshot
      */
     public boolean hasRoomFor(long snapshotBytes) {
-        return fits(snapshotBytes, low ? floorBytes / 2 : floorBytes);
+        boolean isBelowFloor = free.isShared() ? low : snapshotRoom() < floorBytes;
+        return fits(snapshotBytes, isBelowFloor ? floorBytes / 2 : floorBytes);
     }
 
     /**
@@ -125,14 +138,14 @@ public final class DiskSpaceMonitor {
     }
 
     private boolean fits(long snapshotBytes, long marginBytes) {
-        boolean fits = floorBytes == 0 || usableBytes - marginBytes >= snapshotBytes;
+        boolean fits = floorBytes == 0 || free.snapshotBytes() - marginBytes >= snapshotBytes;
         if (!fits && !snapshotPostponed) {
             LOG.warn(
                     "Postponing a snapshot in {}: it needs about {} bytes, {} bytes are free and the"
                             + " minimum is {} (limits.freeSpaceFloorBytes)",
                     storage.location(),
                     snapshotBytes,
-                    usableBytes,
+                    free.snapshotBytes(),
                     floorBytes);
         }
         snapshotPostponed = !fits;
@@ -153,7 +166,26 @@ public final class DiskSpaceMonitor {
      * disabled.
      */
     public long bytesBeforeFloor() {
-        return floor.bytesMax() == 0 ? Long.MAX_VALUE : Math.max(0, roomByNow() - floorBytes);
+        return aboveFloor(roomByNow());
+    }
+
+    /** Like {@link #bytesBeforeFloor}, for the volume of the snapshots. */
+    public long snapshotBytesBeforeFloor() {
+        return aboveFloor(snapshotRoom());
+    }
+
+    /** Like {@link #bytesBeforeFloor}, for the volume of the log. */
+    public long logBytesBeforeFloor() {
+        return aboveFloor(logRoom());
+    }
+
+    /** Returns whether the snapshots and the log are on one volume. */
+    public boolean isShared() {
+        return free.isShared();
+    }
+
+    private long aboveFloor(long roomBytes) {
+        return floor.bytesMax() == 0 ? Long.MAX_VALUE : Math.max(0, roomBytes - floorBytes);
     }
 
     /** Returns whether client writes must be rejected. */
@@ -162,10 +194,18 @@ public final class DiskSpaceMonitor {
     }
 
     /**
-     * Returns a conservative estimate of the current free space: the last measurement minus the reserved space and the
+     * Returns a conservative estimate of the free space on the fuller volume: the last measurement minus the reserved space and the
      * bytes logged since. A single cycle can log a lot of data after the measurement.
      */
     private long roomByNow() {
-        return usableBytes - reservedBytes - (logGrowth.bytes() - loggedBytes);
+        return Math.min(snapshotRoom(), logRoom());
+    }
+
+    private long snapshotRoom() {
+        return free.snapshotBytes() - reservedBytes - (free.isShared() ? logGrowth.bytes() - loggedBytes : 0);
+    }
+
+    private long logRoom() {
+        return free.logBytes() - (logGrowth.bytes() - loggedBytes) - (free.isShared() ? reservedBytes : 0);
     }
 }

@@ -1,15 +1,18 @@
 package io.zookit.pipeline.snapshot;
 
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Decides which files a purge deletes. Everything before one snapshot, the <em>base</em>, is deleted. In descending
  * order of precedence, the base is chosen so that writes and the next snapshot have room, the configured number of
- * snapshots remains, the history stays within its budget, and the history reaches back far enough.
+ * snapshots remains, the history stays within its budget, and the history reaches back far enough. Each
+ * {@link Volume} is charged only for its own files.
  */
 final class PurgePlan {
     /** The base that stands for keeping the whole log. */
@@ -20,25 +23,6 @@ final class PurgePlan {
 
     /** The history keeps about this many snapshots for its duration, and twice as many for its budget. */
     private static final int HISTORY_SNAPSHOTS = 4;
-
-    /**
-     * The state of the disk.
-     *
-     * @param freeBytes the free space
-     * @param floorBytes the free space below which writes are rejected, or 0 if they never are
-     * @param snapshotBytes the space that the next snapshot needs
-     */
-    record Disk(long freeBytes, long floorBytes, long snapshotBytes) {
-        Disk {
-            // Unlimited space must not overflow the sums.
-            freeBytes = Math.min(freeBytes, Long.MAX_VALUE / 8);
-            floorBytes = Math.min(floorBytes, Long.MAX_VALUE / 8);
-        }
-
-        long neededBytes() {
-            return floorBytes + snapshotBytes;
-        }
-    }
 
     private final StoredFiles files;
     private final NavigableSet<Long> valid;
@@ -57,7 +41,7 @@ final class PurgePlan {
             Set<Long> corrupt,
             long unbrokenFrom,
             RetentionPolicy policy,
-            Disk disk,
+            List<Volume> volumes,
             long nowMillis) {
         this.files = files;
         valid = new TreeSet<>(files.snapshots().keySet());
@@ -67,16 +51,33 @@ final class PurgePlan {
                 .skip(policy.snapshots() - 1L)
                 .findFirst()
                 .orElse(KEEP_LOG);
-        long budget =
-                policy.budgetBytes(disk.freeBytes() + freedBy(recoveryBase) - 2 * disk.neededBytes() - RESERVE_BYTES);
+        long[] budgets = volumes.stream()
+                .mapToLong(volume -> policy.budgetBytes(spareBytes(volume)))
+                .toArray();
+        long logBudget = budgets[budgets.length - 1];
         base = policy.historyMillis() == 0 ? recoveryBase : newestCompletedBy(nowMillis - policy.historyMillis());
         if (unbrokenFrom != 0) {
-            thinOut(unbrokenFrom, policy.historyMillis() / HISTORY_SNAPSHOTS, budget / (2 * HISTORY_SNAPSHOTS));
+            thinOut(unbrokenFrom, policy.historyMillis() / HISTORY_SNAPSHOTS, logBudget / (2 * HISTORY_SNAPSHOTS));
         }
-        while (base < recoveryBase && freedBy(recoveryBase) - freedBy(base) > budget) {
+        for (int i = 0; i < budgets.length; i++) {
+            Volume volume = volumes.get(i);
+            shortenHistory(candidate -> freedOn(volume, candidate), budgets[i]);
+        }
+        shortenHistory(this::freedBy, policy.budgetBytes(Long.MAX_VALUE));
+        volumes.forEach(this::makeRoom);
+    }
+
+    private long spareBytes(Volume volume) {
+        return volume.freeBytes()
+                + freedOn(volume, recoveryBase)
+                - 2 * volume.neededBytes()
+                - volume.portion(0, RESERVE_BYTES);
+    }
+
+    private void shortenHistory(LongUnaryOperator freedBy, long budgetBytes) {
+        while (base < recoveryBase && freedBy.applyAsLong(recoveryBase) - freedBy.applyAsLong(base) > budgetBytes) {
             base = Objects.requireNonNull(valid.higher(base));
         }
-        makeRoom(disk);
     }
 
     private long newestCompletedBy(long millis) {
@@ -112,12 +113,12 @@ final class PurgePlan {
      * Gives up snapshots that recovery could fall back on, as few as possible, if the disk is about to fill. Nothing is
      * given up if other files have filled the disk, so that writes would be rejected even with a single snapshot.
      */
-    private void makeRoom(Disk disk) {
-        if (disk.floorBytes() == 0 || disk.freeBytes() + files.totalBytes() < disk.neededBytes()) {
+    private void makeRoom(Volume volume) {
+        if (volume.floorBytes() == 0 || volume.freeBytes() + files.bytesOn(volume) < volume.neededBytes()) {
             return;
         }
         for (long next : valid.tailSet(base, false)) {
-            if (disk.freeBytes() + freedBy(base) >= disk.neededBytes()) {
+            if (volume.freeBytes() + freedOn(volume, base) >= volume.targetBytes()) {
                 return;
             }
             base = next;
@@ -129,7 +130,15 @@ final class PurgePlan {
     }
 
     private long freedBy(long candidate) {
-        long bytes = files.logBytesUpTo(candidate);
+        return snapshotBytesFreedBy(candidate) + files.logBytesUpTo(candidate);
+    }
+
+    private long freedOn(Volume volume, long candidate) {
+        return volume.portion(snapshotBytesFreedBy(candidate), files.logBytesUpTo(candidate));
+    }
+
+    private long snapshotBytesFreedBy(long candidate) {
+        long bytes = 0;
         for (Map.Entry<Long, StoredFiles.Snapshot> snapshot : files.snapshots().entrySet()) {
             if (snapshot.getKey() < candidate || thinned.contains(snapshot.getKey())) {
                 bytes += snapshot.getValue().bytes();

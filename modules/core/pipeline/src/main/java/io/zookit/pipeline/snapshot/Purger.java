@@ -9,6 +9,7 @@ import io.zookit.spi.storage.StorageInventory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,8 +155,8 @@ final class Purger {
         StoredFiles files = StoredFiles.list(storage.snapshots(), inventory);
         Map.Entry<Long, StoredFiles.Snapshot> newest = files.snapshots().lastEntry();
         newestSnapshotBytes = newest == null ? 0 : newest.getValue().bytes();
-        PurgePlan.Disk disk = new PurgePlan.Disk(storage.usableBytes(), floorBytes, nextSnapshotBytes);
-        PurgePlan draft = plan(files, disk);
+        List<Volume> volumes = Volume.of(storage.freeSpace(), floorBytes, nextSnapshotBytes);
+        PurgePlan draft = plan(files, volumes);
         if (!afterSnapshot && draft.freedBytes() == 0) {
             return;
         }
@@ -164,14 +165,13 @@ final class Purger {
             verifier.forget();
         }
         verifier.verify(List.copyOf(files.snapshots().descendingKeySet()), policy.snapshots());
-        PurgePlan plan = plan(files, disk);
+        PurgePlan plan = plan(files, volumes);
         if (plan.isForced() && plan.freedBytes() > 0) {
             LOG.warn(
-                    "Low disk space in {}: {} bytes free, {} needed. Deleting everything before the snapshot of zxid {},"
+                    "Low disk space in {}: {}. Deleting everything before the snapshot of zxid {},"
                             + " which leaves less than autopurge.snapRetainCount specifies. Enlarge the volume",
                     storage.location(),
-                    disk.freeBytes(),
-                    disk.neededBytes(),
+                    volumes.stream().map(Volume::describe).collect(Collectors.joining("; ")),
                     Zxid.text(plan.base()));
         }
         for (long zxid : plan.deletedSnapshots()) {
@@ -185,12 +185,12 @@ final class Purger {
         }
     }
 
-    private PurgePlan plan(StoredFiles files, PurgePlan.Disk disk) {
+    private PurgePlan plan(StoredFiles files, List<Volume> volumes) {
         // Only thinning needs the value, and a storage may have to read log files for it.
         long unbrokenFrom = files.snapshots().size() > policy.snapshots() + 1L
                 ? storage.log().unbrokenFrom()
                 : 0;
-        return new PurgePlan(files, verifier.corrupt(), unbrokenFrom, policy, disk, clock.wallMillis());
+        return new PurgePlan(files, verifier.corrupt(), unbrokenFrom, policy, volumes, clock.wallMillis());
     }
 
     private boolean isSuspended() {

@@ -70,7 +70,7 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
      * the free space, so that the log of the retained snapshots fits on a disk of any size.
      *
      * @param obsoleteBytes the stored bytes that a new snapshot makes obsolete, in addition to those it replaces
-     * @param dataBytes the estimated size of a snapshot
+     * @param dataBytes the estimated size of a snapshot, or 0 if snapshots are on another volume
      * @param headroomBytes the bytes that can be written before writes are rejected
      */
     static boolean isDueToFreeSpace(long obsoleteBytes, long dataBytes, long headroomBytes) {

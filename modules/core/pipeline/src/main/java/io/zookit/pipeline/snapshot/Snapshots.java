@@ -383,7 +383,10 @@ public final class Snapshots implements AutoCloseable {
         nextSpaceCheckMillis = nowMillis + SPACE_CHECK_MILLIS;
         boolean isWriting = writeJob != null && !writeJob.isOver();
         purger.needSpace(diskSpace.floorBytes(), isWriting ? Math.max(0, bytesToCapture) : dataBytes());
-        if (!isWriting && diskSpace.bytesBeforeFloor() - diskSpace.floorBytes() < dataBytes()) {
+        boolean snapshotNeedsRoom =
+                !isWriting && diskSpace.snapshotBytesBeforeFloor() - diskSpace.floorBytes() < dataBytes();
+        boolean logNeedsRoom = !diskSpace.isShared() && diskSpace.logBytesBeforeFloor() < diskSpace.floorBytes();
+        if (snapshotNeedsRoom || logNeedsRoom) {
             purger.wake();
         }
     }
@@ -394,8 +397,20 @@ public final class Snapshots implements AutoCloseable {
             return false;
         }
         long shrunk = nowMillis - SHRINK_PAUSE_MILLIS < begunMillis ? 0 : purger.newestSnapshotBytes() - dataBytes();
-        return SnapshotPolicy.isDueToFreeSpace(
-                logGrowth.bytes() - bytesBefore + Math.max(0, shrunk), dataBytes(), diskSpace.bytesBeforeFloor());
+        long logged = logGrowth.bytes() - bytesBefore;
+        if (diskSpace.isShared()) {
+            return SnapshotPolicy.isDueToFreeSpace(
+                    logged + Math.max(0, shrunk), dataBytes(), diskSpace.bytesBeforeFloor());
+        }
+        return SnapshotPolicy.isDueToFreeSpace(shrunk, dataBytes(), diskSpace.snapshotBytesBeforeFloor())
+                || isLogVolumeFilling();
+    }
+
+    /** Returns whether the log has its own volume, on which only another snapshot lets a purge keep enough space free. */
+    private boolean isLogVolumeFilling() {
+        return !diskSpace.isShared()
+                && options.retention().purges()
+                && SnapshotPolicy.isDueToFreeSpace(logGrowth.bytes() - bytesBefore, 0, diskSpace.logBytesBeforeFloor());
     }
 
     private boolean isDue() {
@@ -410,7 +425,8 @@ public final class Snapshots implements AutoCloseable {
      * Without purging, such snapshots could fill up the disk.
      */
     private boolean hasRoomForEarlySnapshot() {
-        boolean hasRoom = options.retention().purges() || diskSpace.bytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
+        boolean hasRoom =
+                options.retention().purges() || diskSpace.snapshotBytesBeforeFloor() / SPARE_SNAPSHOTS >= dataBytes();
         if (!hasRoom && !warnedOfRoom) {
             LOG.warn(
                     "Taking fewer snapshots because {} has room for fewer than {} more snapshots and purging is"
@@ -564,6 +580,7 @@ public final class Snapshots implements AutoCloseable {
         return awaited
                 || wantedZxid != NOT_WANTED
                 || diskSpace.isLow()
+                || isLogVolumeFilling()
                 || isBehind()
                 || SnapshotPolicy.hasOutgrown(logGrowth.bytes() - bytesBefore, dataBytes());
     }

@@ -39,8 +39,9 @@ record StoredFiles(NavigableMap<Long, Snapshot> snapshots, NavigableMap<Long, Lo
                         .sum();
     }
 
-    long totalBytes() {
-        return snapshots.values().stream().mapToLong(Snapshot::bytes).sum()
-                + logBytes.values().stream().mapToLong(Long::longValue).sum();
+    long bytesOn(Volume volume) {
+        return volume.portion(
+                snapshots.values().stream().mapToLong(Snapshot::bytes).sum(),
+                logBytes.values().stream().mapToLong(Long::longValue).sum());
     }
 }

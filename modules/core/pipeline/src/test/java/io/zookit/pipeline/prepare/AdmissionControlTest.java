@@ -313,4 +313,32 @@ class AdmissionControlTest {
     private void prove(Id id) {
         connection.authenticate(new AuthVerdict(null, List.of(id), () -> true, List.of(), null, unused -> {}, null));
     }
+
+    @Test
+    void aFullLogVolumeStopsWritesButNotSnapshots() {
+        storage.usableBytes(10 * FLOOR);
+        storage.logBytes(FLOOR - 1);
+        diskSpace.measure();
+        assertTrue(diskSpace.isLow());
+        assertTrue(diskSpace.hasRoomFor(9 * FLOOR));
+        assertFalse(diskSpace.hasRoomFor(9 * FLOOR + 1));
+        assertTrue(diskSpace.hasRoomToReclaim(9 * FLOOR + 1));
+    }
+
+    @Test
+    void eachVolumeIsChargedOnlyForItsOwnFiles() {
+        LogGrowthCounter growth = new LogGrowthCounter(0, 0);
+        DiskSpaceMonitor volumes = new DiskSpaceMonitor(storage, growth, new FreeSpaceFloor(10, 500), () -> 200);
+        storage.usableBytes(300);
+        storage.logBytes(1_000);
+        volumes.measure();
+        volumes.reserve(200);
+        growth.add(800);
+        assertEquals(90, volumes.snapshotBytesBeforeFloor());
+        assertEquals(190, volumes.logBytesBeforeFloor());
+        assertEquals(90, volumes.bytesBeforeFloor());
+        assertFalse(volumes.isLow());
+        volumes.reserve(291);
+        assertTrue(volumes.isLow());
+    }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.spi.storage.FreeSpace;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -17,19 +19,23 @@ class PurgePlanTest {
 
     private static PurgePlan plan(
             RetentionPolicy policy, long freeBytes, long floorBytes, long unbrokenFrom, Long... corrupt) {
+        return plan(policy, Volume.of(FreeSpace.shared(freeBytes), floorBytes, MIB), unbrokenFrom, corrupt);
+    }
+
+    private static long baseOnTwoVolumes(
+            RetentionPolicy policy, long dataFree, long logFree, long floor, long snapshot) {
+        return plan(policy, Volume.of(FreeSpace.separate(dataFree, logFree), floor, snapshot), 0)
+                .base();
+    }
+
+    private static PurgePlan plan(RetentionPolicy policy, List<Volume> volumes, long unbrokenFrom, Long... corrupt) {
         StoredFiles files = new StoredFiles(new TreeMap<>(), new TreeMap<>());
         files.logBytes().put(1L, 100 * MIB);
         for (long hour = 1; hour <= 10; hour++) {
             files.snapshots().put(100 * hour, new StoredFiles.Snapshot(MIB, hour * HOUR));
             files.logBytes().put(100 * hour + 1, 100 * MIB);
         }
-        return new PurgePlan(
-                files,
-                Set.of(corrupt),
-                unbrokenFrom,
-                policy,
-                new PurgePlan.Disk(freeBytes, floorBytes, MIB),
-                10 * HOUR);
+        return new PurgePlan(files, Set.of(corrupt), unbrokenFrom, policy, volumes, 10 * HOUR);
     }
 
     @Test
@@ -74,5 +80,26 @@ class PurgePlanTest {
     @Test
     void noSnapshotIsGivenUpIfThatCannotHelp() {
         assertEquals(800, plan(DAY, 0, PLENTY, 1).base());
+    }
+
+    @Test
+    void aSmallLogVolumeIsPurgedOnlyForTheLog() {
+        assertEquals(800, baseOnTwoVolumes(RetentionPolicy.ofCount(3), PLENTY, 0, MIB, 950 * MIB));
+        assertEquals(900, baseOnTwoVolumes(DAY, PLENTY, 0, 450 * MIB, 5_000 * MIB));
+    }
+
+    @Test
+    void theLogIsNotChargedToASmallDataVolume() {
+        assertEquals(PurgePlan.KEEP_LOG, baseOnTwoVolumes(DAY, 50 * MIB, PLENTY, MIB, MIB));
+    }
+
+    @Test
+    void deletingTheLogFreesNothingOnTheDataVolume() {
+        assertEquals(900, baseOnTwoVolumes(DAY, 0, PLENTY, 7 * MIB, MIB));
+    }
+
+    @Test
+    void theConfiguredBudgetCoversBothVolumesTogether() {
+        assertEquals(700, baseOnTwoVolumes(new RetentionPolicy(3, 24 * HOUR, 201 * MIB), PLENTY, PLENTY, MIB, MIB));
     }
 }

@@ -61,6 +61,7 @@ class SnapshotsTest {
     private final NearlyFullStorage disk = new NearlyFullStorage();
     private final DiskSpaceMonitor diskSpace = new DiskSpaceMonitor(disk, log, FreeSpaceFloor.NONE, () -> 0);
     private final List<StreamedSnapshot> streams = new ArrayList<>();
+    private RetentionPolicy retention = RetentionPolicy.KEEP_ALL;
     private boolean storageFails;
     private long nowNanos;
     private int completed;
@@ -206,6 +207,18 @@ class SnapshotsTest {
         assertEquals(0, completed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000, 4, true", "14, 1000, false"})
+    void logGrowthCausesAnEarlySnapshotOnlyIfTheLogVolumeIsSmall(long dataMiB, long logMiB, boolean expected) {
+        retention = RetentionPolicy.ofCount(3);
+        disk.logBytes(logMiB << 20);
+        freeSpace(dataMiB << 20);
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), 50_000);
+        write(snapshots, SET, 1 << 20, 3, 1);
+
+        assertEquals(expected, !snapshots.isIdle());
+    }
+
     private void freeSpace(long bytes) {
         disk.usableBytes(bytes);
         diskSpace.floor(FreeSpaceFloor.fixed(1 << 20));
@@ -265,7 +278,7 @@ class SnapshotsTest {
                 () -> {},
                 worker,
                 new Random(1),
-                new SnapshotOptions(policy, RetentionPolicy.KEEP_ALL, false));
+                new SnapshotOptions(policy, retention, false));
     }
 
     /** Implements an interface of which only one method is called. */
