@@ -3,6 +3,7 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -117,7 +118,7 @@ final class LogRecovery {
             try {
                 return LogEnd.of(file, log.path(), cursor, cursor.problem());
             } catch (CorruptStorageException corrupt) {
-                if (hasGrown(file, log, cursor)) {
+                if (disk instanceof ReadOnlyDisk && hasGrown(file, log, cursor)) {
                     return new LogEnd(-1);
                 }
                 if (!LogEnd.skipDamage(file, log.path(), cursor, length, SnapshotsOnDisk.newestZxid(snapshots))) {

@@ -4,6 +4,7 @@ import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
@@ -167,7 +168,8 @@ final class LogRecovery {
                 long end = cursor.offset();
                 TailScan scan = TailScan.of(volume, header, end);
                 // A read-only view may find that a running server has completed the frame since it was read.
-                if (new FrameCursor(volume, header, end).next(volume.length()) == FrameCursor.Step.FRAME) {
+                if (disk instanceof ReadOnlyDisk
+                        && new FrameCursor(volume, header, end).next(volume.length()) == FrameCursor.Step.FRAME) {
                     return new Frames(end, lastZxid, new TailScan(end, -1));
                 }
                 if (scan.witnessOffset() >= 0) {

@@ -160,6 +160,48 @@ final class LogDamageTest {
     }
 
     @Test
+    void aPreallocatedFileThatEndsWithinAFrameWasTruncated() {
+        SimulatedDisk disk = new SimulatedDisk();
+        MapdbStorage storage = Storages.openOn(disk);
+        for (long zxid = 1; zxid <= 8; zxid++) {
+            storage.log().append(zxid, record(zxid));
+            storage.log().sync();
+        }
+        SimulatedDisk killed = disk.afterKill();
+        Path file = Storages.logFile(1);
+        killed.content(file, Arrays.copyOf(disk.content(file), 4096));
+        assertThrows(CorruptStorageException.class, () -> readAll(killed));
+        killed.content(file, Arrays.copyOf(disk.content(file), 7000));
+        assertEquals(8, readAll(killed), "only unused space is missing");
+    }
+
+    @Test
+    void anEmptyNewestFileRemainsAsEvidenceOfDamageBeforeIt() {
+        SimulatedDisk disk = disk(false);
+        Path newest = Storages.logFile(7);
+        disk.content(newest, Arrays.copyOf(Arrays.copyOf(disk.content(newest), SegmentHeader.BYTES), 4096));
+        disk.flip(Storages.logFile(1), usedLength(disk.content(Storages.logFile(1))) - 1);
+        assertThrows(CorruptStorageException.class, () -> readAll(disk));
+        assertTrue(disk.files().contains(newest));
+    }
+
+    @Test
+    void aReaderDoesNotSkipAFileThatWasDeletedWhileTheLogIsOpen() throws IOException {
+        SimulatedDisk disk = disk(true);
+        try (MapdbStorage storage = Storages.openOn(disk)) {
+            storage.log().roll();
+            storage.log().append(RECORDS + 1, record(RECORDS + 1));
+            storage.log().sync();
+            disk.delete(Storages.logFile(7));
+            try (LogReader reader = storage.log().read(6)) {
+                assertThrows(CorruptStorageException.class, reader::next);
+            }
+            assertEquals(1, storage.log().firstZxid());
+            assertEquals(RECORDS + 1, storage.log().unbrokenFrom());
+        }
+    }
+
+    @Test
     void aFileUnderAnotherNameIsFound() throws IOException {
         SimulatedDisk disk = disk(true);
         disk.rename(Storages.logFile(7), Storages.logFile(8));

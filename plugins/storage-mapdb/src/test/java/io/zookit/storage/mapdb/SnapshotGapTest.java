@@ -44,6 +44,16 @@ class SnapshotGapTest {
     }
 
     @Test
+    void aCorruptValueOnlyShortensTheHistory() {
+        rangeCoveredByASnapshotIsALogGap();
+        disk.flip(Storages.DATA.resolve(MapdbStorage.DIRECTORY).resolve("value." + SnapshotGap.NAME), 20);
+        try (Storage storage = Storages.openOn(disk)) {
+            assertEquals(1, storage.repairs().size());
+        }
+        assertEquals(Zxid.of(4, 1), unbrokenFrom());
+    }
+
+    @Test
     void aSnapshotOfTheServersOwnStateLeavesNoGap() {
         try (Storage storage = Storages.openOn(disk)) {
             write(storage, Zxid.of(1, 1), Zxid.of(1, 2));
