@@ -70,6 +70,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
     }
 
     @Override
+    public Optional<Storage> readOnlyView() {
+        return given.readOnlyView();
+    }
+
+    @Override
     public Optional<StorageInventory> inventory() {
         return given.inventory();
     }
@@ -96,6 +101,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
             @Override
             public long firstZxid() {
                 return log.firstZxid();
+            }
+
+            @Override
+            public long precedingZxid() {
+                return log.precedingZxid();
             }
 
             @Override

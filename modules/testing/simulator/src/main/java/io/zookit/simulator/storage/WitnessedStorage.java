@@ -99,6 +99,11 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
         return storage.archive();
     }
 
+    @Override
+    public Optional<Storage> readOnlyView() {
+        return storage.readOnlyView();
+    }
+
     /** Returns no inventory, because a simulated disk records no file times and has no capacity. */
     @Override
     public Optional<StorageInventory> inventory() {
@@ -120,6 +125,11 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
     @Override
     public long firstZxid() {
         return storage.log().firstZxid();
+    }
+
+    @Override
+    public long precedingZxid() {
+        return storage.log().precedingZxid();
     }
 
     @Override
