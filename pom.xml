@@ -43,6 +43,7 @@
         <module>modules/core/tree</module>
         <module>modules/core/watch</module>
         <module>modules/core/session</module>
+        <module>modules/core/integrity</module>
         <module>modules/core/monitoring</module>
         <module>modules/clients/client</module>
         <module>modules/clients/recipes</module>
@@ -367,6 +368,11 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
+                <artifactId>zookit-integrity</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
                 <artifactId>zookit-zab</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -640,6 +646,7 @@
                 <module>modules/testing/test-server</module>
                 <module>modules/tools/maven-plugin</module>
                 <module>modules/testing/fuzz</module>
+                <module>modules/testing/damage</module>
                 <module>modules/testing/architecture-tests</module>
                 <module>assembly/repository</module>
                 <module>assembly/tests</module>

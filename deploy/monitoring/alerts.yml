@@ -33,6 +33,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The tree of {{ $labels.instance }} is another than its leader's."
+      - alert: ZooKeeperDataUntrusted
+        expr: 'data_untrusted > 0'
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} serves no clients, because its data is damaged, diverged or incomplete."
+      - alert: ZooKeeperDataAtRisk
+        expr: 'data_at_risk > 0'
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged file that a restart needs."
+      - alert: ZooKeeperDataWasDamaged
+        expr: 'data_damage_count + data_repair_count > 0'
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged data since it started. Check its disk."
       - alert: ZooKeeperLogHangs
         expr: 'log_hangs_millis > 5000'
         for: 0m

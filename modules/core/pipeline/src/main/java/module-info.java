@@ -3,6 +3,7 @@
 @SuppressWarnings("module")
 module io.zookit.pipeline {
     requires transitive io.zookit.spi;
+    requires transitive io.zookit.integrity;
     requires io.zookit.wire;
     requires transitive io.zookit.tree;
     requires io.zookit.watch;

@@ -1,8 +1,10 @@
 /** The assembled server: its command line, and the API for embedding it in an application. */
+@SuppressWarnings("module") // The tools are compiled later.
 module io.zookit.server {
     requires transitive io.zookit.config;
     requires transitive io.zookit.kernel;
     requires io.zookit.history;
+    requires io.zookit.integrity;
     requires transitive io.zookit.model;
     requires io.zookit.pipeline;
     requires io.zookit.session;
@@ -16,4 +18,6 @@ module io.zookit.server {
     requires static org.jspecify;
 
     exports io.zookit.server;
+    exports io.zookit.server.repair to
+            io.zookit.cli;
 }

@@ -7,6 +7,7 @@ module io.zookit.simulator {
     requires io.zookit.wire;
     requires io.zookit.tree;
     requires io.zookit.session;
+    requires io.zookit.integrity;
     requires io.zookit.ensemble;
     requires io.zookit.snapshot;
     requires io.zookit.zab;

@@ -3,6 +3,7 @@ module io.zookit.cli {
     requires io.zookit.backup;
     requires io.zookit.client;
     requires io.zookit.history;
+    requires io.zookit.integrity;
     requires io.zookit.kernel;
     requires io.zookit.server;
     requires io.zookit.status;

@@ -55,6 +55,7 @@ class LayoutIT {
                         "io.zookit.sasl",
                         "io.zookit.server",
                         "io.zookit.session",
+                        "io.zookit.integrity",
                         "io.zookit.shell",
                         "io.zookit.spi",
                         "io.zookit.status",

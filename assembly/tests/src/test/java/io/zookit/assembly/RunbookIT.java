@@ -265,10 +265,10 @@ class RunbookIT {
                 Files.move(Path.of(log + ".fixed"), log, StandardCopyOption.REPLACE_EXISTING);
             }
         }
+        configure(3, "repair.auto=false");
+        shell(next("Corruption")).expect(1, "does not match the last digest");
         run("zkServer.sh start $CONFIG", 3);
-        LiveApplication.connect(layout.member(3).connectString()).close();
-        awaitStatus(1, "Server 3 has a digest mismatch");
-        shell("zkTool.sh move-leader $SERVERS 3").expect(1, "digest mismatch");
+        awaitStatus(1, "Server 3 has diverged data");
         runOnVolume(next("Digest mismatch"), 3);
         try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
             assertEquals("original", Client.text(client.zk().getData("/kept", false, null)));

@@ -11,12 +11,17 @@ const STATES = {
   down: {label: 'Down', tone: 'bad'},
   unreachable: {label: 'Unreachable', tone: 'bad'},
 };
+const DATA_STATES = {
+  damaged: {label: 'Damaged', tone: 'bad'},
+  diverged: {label: 'Diverged', tone: 'bad'},
+  copying: {label: 'Copying data', tone: 'warn'},
+};
 const ELECTIONS_SHOWN = 5;
 
 const capitalized = text => text.charAt(0).toUpperCase() + text.slice(1);
 
 function state(member) {
-  const {label, tone} = STATES[member.state] ?? {label: 'Unknown', tone: 'none'};
+  const {label, tone} = DATA_STATES[member.integrity] ?? STATES[member.state] ?? {label: 'Unknown', tone: 'none'};
   return [element('span', {class: `badge ${tone}`, title: member.detail}, label), member.draining && element('small', {}, ' draining')];
 }
 

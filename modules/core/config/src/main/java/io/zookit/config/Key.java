@@ -30,6 +30,7 @@ public record Key(
             "limits.",
             "session.",
             "history.",
+            "repair.",
             "gateway.",
             "admin.hostNames",
             "auth.timeoutMillis");

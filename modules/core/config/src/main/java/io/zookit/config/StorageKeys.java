@@ -90,6 +90,24 @@ final class StorageKeys {
                     true,
                     "Lets a member without data vote as long as no other member has data. With false, it"
                             + " votes only if dataDir contains the file initialize."),
+            prefixed(
+                    "repair.auto",
+                    SWITCH,
+                    true,
+                    "Lets a member with damaged or diverged data set it aside and copy the leader's. With false,"
+                            + " such a member serves no clients until you run zkTool.sh resync."),
+            prefixed(
+                    "repair.maxPerDay",
+                    number(1, 1_000, ""),
+                    3,
+                    "The number of directories data.until-TIME from the last 24 hours at which"
+                            + " automatic repairs stop."),
+            prefixed(
+                    "repair.checkIntervalSeconds",
+                    number(0, Integer.MAX_VALUE, "seconds"),
+                    60,
+                    "The pause between background checks of the files that a restart needs; 0 disables them."
+                            + " If it is not set, the pause is at least 100 times as long as a check."),
             prefixed("flushDelay", MILLIS, 0, "The time that a batch of transactions may wait for more.")
                     .without(ONE_SYNC),
             prefixed(

@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.settings.Selection;
 import io.zookit.spi.storage.Storage;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -50,7 +51,9 @@ public final class StorageOwnership {
     public static StorageOwnership read(Path data, Path log) throws IOException {
         StorageOwnership ownership = new StorageOwnership(data, log);
         if (Files.exists(ownership.file)) {
-            for (String line : Files.readAllLines(ownership.file)) {
+            for (String line : new String(Files.readAllBytes(ownership.file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
                 String[] entry = line.split("=", 2);
                 if (entry.length == 2) {
                     ownership.entries.put(entry[0].strip(), entry[1].strip());

@@ -325,6 +325,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         updateReadOnlyMode(member.roles::dataIncomplete);
     }
 
+    @Override
+    public boolean maySetDataAside() {
+        return stages.parts.repair().maySetAside();
+    }
+
+    @Override
+    public void setDataAside() {
+        var unused = stages.parts.repair().setAside();
+    }
+
     private void updateReadOnlyMode(Runnable update) {
         if (member.readOnly.isEnabled()) {
             tasks.addAndSchedule(update);

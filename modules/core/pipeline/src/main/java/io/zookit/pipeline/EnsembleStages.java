@@ -1,10 +1,13 @@
 package io.zookit.pipeline;
 
+import io.zookit.integrity.DataRepair;
 import io.zookit.pipeline.inspection.EnsembleMemberFacts;
+import io.zookit.pipeline.role.DivergenceMonitor;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.ReadOnlyMode;
 import io.zookit.pipeline.role.RoleTransitions;
 import io.zookit.pipeline.role.StateReloader;
+import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.snapshot.Recovery;
 import io.zookit.pipeline.state.ServerContext;
 import java.util.Objects;
@@ -17,6 +20,7 @@ final class EnsembleStages {
     final StateReloader reloader;
     final ElectionHistory elections;
     final EnsembleMemberFacts facts;
+    final TimedTask divergence;
 
     EnsembleStages(StateStages state, ClientStages clients, Supplier<Recovery.Recovered> recovery) {
         ServerContext server = state.server;
@@ -42,7 +46,16 @@ final class EnsembleStages {
                 state.configNode,
                 state.snapshots,
                 recovery);
-        elections = new ElectionHistory(state.options.description().machine().serverId(), server.clock());
+        long serverId = state.options.description().machine().serverId();
+        DataRepair repair = state.parts.repair();
+        if (!repair.state().isTrusted()) {
+            roles.dataIncomplete();
+        }
+        divergence = state.options.digest() && repair.options().isMember()
+                ? new DivergenceMonitor(
+                        server, serverId, state.attributes, state.apply.digests(), repair, state.configNode, roles)
+                : nowMillis -> {};
+        elections = new ElectionHistory(serverId, server.clock());
         facts = new EnsembleMemberFacts(
                 server,
                 roles,

@@ -1,6 +1,7 @@
 package io.zookit.pipeline;
 
 import com.lmax.disruptor.ExceptionHandler;
+import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.Metrics;
 import io.zookit.pipeline.arrival.ClientPort;
@@ -84,7 +85,7 @@ public final class Pipeline implements AutoCloseable {
         SnapshotPreloader preloader = new SnapshotPreloader(parts.storage(), treeOptions, loaders);
         Supplier<Recovery.Recovered> recovery = () ->
                 new Recovery(parts.storage(), treeOptions, parts.clock(), parts.progress(), loaders).recover(preloader);
-        Recovery.Recovered recovered = recovery.get();
+        Recovery.Recovered recovered = parts.repair().recover(recovery);
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();
         this.executor = new StateExecutor(this::runCycle, parts.transport());
@@ -142,7 +143,13 @@ public final class Pipeline implements AutoCloseable {
                 : List.of(stages.leader, clients.slowClients, clients.retention);
         List<TimedTask> timers = member == null
                 ? List.of(stages.tracker, stages.reaper)
-                : List.of(stages.leases, stages.tracker, stages.reaper, member.readOnly, stages.voterBudgets);
+                : List.of(
+                        stages.leases,
+                        stages.tracker,
+                        stages.reaper,
+                        member.readOnly,
+                        stages.voterBudgets,
+                        member.divergence);
         return new DutyCycle(
                 parts.clock(),
                 new ConsensusIntake(stages.tasks, stages.commit, stages.apply, stages.leader),
@@ -189,6 +196,16 @@ public final class Pipeline implements AutoCloseable {
         return administration;
     }
 
+    /** Returns whether the server can trust its data. Thread-safe. */
+    public DataState dataState() {
+        return parts.repair().state().whileServing(role() != Role.LOOKING);
+    }
+
+    /** Returns whether the server has no ensemble. Thread-safe. */
+    public boolean isStandalone() {
+        return stages.server.role().isStandalone();
+    }
+
     /** Returns the server's current role, as clients see it. Thread-safe. */
     public Role role() {
         return stages.server.role().now();
@@ -212,6 +229,11 @@ public final class Pipeline implements AutoCloseable {
     /** See {@link Administration#takeSnapshotToReclaim}. */
     public long takeSnapshotToReclaim() {
         return administration.takeSnapshotToReclaim();
+    }
+
+    /** See {@link Administration#rewriteSnapshot}. */
+    public long rewriteSnapshot() {
+        return administration.rewriteSnapshot();
     }
 
     /** Sets the reloader that authorized clients can invoke. */

@@ -229,6 +229,7 @@ final class StateStages {
         // COMMIT and APPLY, and the digests and snapshots of the applied state.
         commit = new CommitStage(executor::schedule, recovered.lastZxid());
         DigestLog digests = new DigestLog(options.digest(), recovered.inStep());
+        digests.comparison().restart(recovered.inStep(), recovered.mismatchZxid());
         digests.onDifference(difference -> DigestReports.publish(attributes, difference));
         apply = new ApplyStage(
                 server, proposals, responses, sessions, new EventAccess(access, violations), digests, parts.audit());

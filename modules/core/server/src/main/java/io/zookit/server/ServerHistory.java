@@ -68,15 +68,17 @@ final class ServerHistory implements HistoryAccess {
     private static final int RESPONSE_DIVISOR = 4;
 
     private final WatchedServer server;
-    private final StorageArchive archive;
+    /** Supplies the archive for each query, because a repair replaces the storage. */
+    private final Supplier<StorageArchive> archives;
+
     private final Path indexDirectory;
     private final ServerClock clock;
     private final long heapBytesMax = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
     private final Semaphore running = new Semaphore(1, true);
 
-    ServerHistory(WatchedServer server, StorageArchive archive, Path dataDirectory, ServerClock clock) {
+    ServerHistory(WatchedServer server, Supplier<StorageArchive> archives, Path dataDirectory, ServerClock clock) {
         this.server = server;
-        this.archive = archive;
+        this.archives = archives;
         this.indexDirectory = dataDirectory.resolve(IndexDirectory.NAME);
         this.clock = clock;
     }
@@ -221,6 +223,7 @@ final class ServerHistory implements HistoryAccess {
 
     private Map<String, @Nullable Object> query(BiConsumer<History, Map<String, @Nullable Object>> query) {
         return exclusively(() -> {
+            StorageArchive archive = archives.get();
             IndexDirectory indexes = archive.sortedTables()
                     .map(tables -> new IndexDirectory(indexDirectory, tables, created -> {}))
                     .orElse(null);

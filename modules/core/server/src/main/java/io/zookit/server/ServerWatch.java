@@ -1,5 +1,6 @@
 package io.zookit.server;
 
+import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
 import io.zookit.pipeline.snapshot.RecoveryProgress;
 import io.zookit.spi.metrics.Command;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ final class ServerWatch implements WatchedServer {
     private volatile @Nullable HistoryAccess history;
     private volatile @Nullable InProcessTransport door;
     private volatile List<PluginPages> pages = List.of();
+    private volatile Supplier<DataState> dataState = () -> DataState.OK;
     /** The final liveness result, set when the server stops serving: whether the stop was requested, and its reason. */
     private volatile @Nullable Health end;
 
@@ -89,6 +92,10 @@ final class ServerWatch implements WatchedServer {
             return new Health(false, ended.reason());
         }
         Inspection running = inspection;
+        DataState data = dataState.get();
+        if (data.awaitsRepair()) {
+            return new Health(false, "this member has " + data.text() + " data and is waiting for its repair");
+        }
         return running == null ? new Health(false, recovery.text()) : running.readiness();
     }
 
@@ -115,7 +122,12 @@ final class ServerWatch implements WatchedServer {
 
     @Override
     public Optional<StateAccess> state() {
-        return end == null ? Optional.ofNullable(state) : Optional.empty();
+        // The ACLs that protect this access are part of the data.
+        return end == null && dataState.get().isTrusted() ? Optional.ofNullable(state) : Optional.empty();
+    }
+
+    void setDataState(Supplier<DataState> source) {
+        dataState = source;
     }
 
     /** Sets the history of the opened storage. */

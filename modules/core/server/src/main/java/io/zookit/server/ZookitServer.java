@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.integrity.DataRepair;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
@@ -17,8 +18,11 @@ import io.zookit.pipeline.schedule.ThreadWorkers;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.IntegritySettings;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.transport.Transport;
@@ -150,18 +154,14 @@ public final class ZookitServer implements AutoCloseable {
         plugins.startAuthentication(running);
 
         DataDirectories.prepare(config);
-        Storage storage = plugins.storage();
-        running.push(storage::close);
-        storage.open();
-        storage.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
-        DataDirectories.refuseForeignData(config, storage, new StorageComparison(config, source, surroundings));
-        DataDirectories.claim(config, storage);
+        DataRepair repair = openData(config, source, surroundings, plugins);
+        Storage storage = repair.storage();
         LOG.info("Using the data in {}", storage.location());
 
         ServerIdentity identity = ServerIdentity.of(config);
         InProcessTransport transport = new InProcessTransport(sockets);
         ThreadWorkers workers = new ThreadWorkers(role -> new NamedThreads(name, role));
-        Pipeline pipeline = recovered(config, identity, plugins, transport, surroundings, workers);
+        Pipeline pipeline = recovered(config, identity, plugins, repair, transport, surroundings, workers);
         role = pipeline::role;
         clientAddress = pipeline::clientAddress;
         secureClientAddress = pipeline::secureClientAddress;
@@ -170,6 +170,8 @@ public final class ZookitServer implements AutoCloseable {
         SnapshotRequestWatcher snapshotRequests =
                 new SnapshotRequestWatcher(new SnapshotRequestFile(config.dataDir()), pipeline::takeSnapshotToReclaim);
         running.push(snapshotRequests::stop);
+        IntegrityJob integrity = new IntegrityJob(config, repair, pipeline, surroundings.clock());
+        running.push(integrity::stop);
         running.push(pipeline::close);
         running.push(transport::close);
         running.push(pipeline::leaveEnsemble);
@@ -185,8 +187,11 @@ public final class ZookitServer implements AutoCloseable {
                 plugins::progress,
                 new NamedThreads(name, "standstill-watch"));
         snapshotRequests.start(workers);
-        watched.setHistory(
-                new ServerHistory(watched, StorageAdapters.archive(storage), config.dataDir(), surroundings.clock()));
+        // The check pauses inside the storage plugin, which the stall monitor must not report.
+        integrity.start(new ThreadWorkers(role -> new NamedThreads(name, role)));
+        watched.setDataState(pipeline::dataState);
+        watched.setHistory(new ServerHistory(
+                watched, () -> StorageAdapters.archive(storage), config.dataDir(), surroundings.clock()));
         watched.serves(pipeline.inspection(), pipeline.state(), transport, new NamedThreads(name, "status"));
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);
@@ -196,6 +201,28 @@ public final class ZookitServer implements AutoCloseable {
         running.push(audit::serverStops);
         LOG.info(ExposureSummary.text(config, clientAddress()));
         LOG.info("ready: {}, clients {}", plugins.consensus().mode(), addressesText());
+    }
+
+    /** Opens the storage. If the data of an ensemble member is damaged, an empty storage takes its place. */
+    private DataRepair openData(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
+        boolean repairable = plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair();
+        DataRepair repair = new DataRepair(
+                plugins.storage(),
+                new DirectorySite(
+                        config,
+                        surroundings.clock(),
+                        () -> Plugins.loadStorage(config, plugins.loaded(), surroundings)),
+                IntegritySettings.of(config, repairable));
+        running.push(repair::close);
+        repair.open();
+        return repair.recover(() -> {
+            if (!repair.state().awaitsRepair()) {
+                DataDirectories.refuseForeignData(
+                        config, repair.storage(), new StorageComparison(config, source, surroundings));
+                DataDirectories.claim(config, repair.storage());
+            }
+            return repair;
+        });
     }
 
     /**
@@ -223,6 +250,7 @@ public final class ZookitServer implements AutoCloseable {
             Config config,
             ServerIdentity identity,
             Plugins plugins,
+            DataRepair repair,
             InProcessTransport transport,
             Surroundings surroundings,
             ThreadWorkers workers) {
@@ -236,7 +264,7 @@ public final class ZookitServer implements AutoCloseable {
                         new NamedThreads(name, "recovery-port")));
         port.ifPresent(RecoveryPort::start);
         try {
-            return pipeline(config, identity, plugins, transport, surroundings, workers);
+            return pipeline(config, identity, plugins, repair, transport, surroundings, workers);
         } finally {
             port.ifPresent(RecoveryPort::close);
         }
@@ -246,6 +274,7 @@ public final class ZookitServer implements AutoCloseable {
             Config config,
             ServerIdentity identity,
             Plugins plugins,
+            DataRepair repair,
             InProcessTransport transport,
             Surroundings surroundings,
             ThreadWorkers workers) {
@@ -253,7 +282,8 @@ public final class ZookitServer implements AutoCloseable {
         PipelineParts parts = new PipelineParts(
                 transport,
                 plugins.consensus(),
-                plugins.storage(),
+                repair.storage(),
+                repair,
                 plugins.sessionExpiry(),
                 plugins.authSchemes(),
                 plugins.grants(),
@@ -263,7 +293,7 @@ public final class ZookitServer implements AutoCloseable {
                 threads,
                 workers,
                 new SessionIds(identity.serverId(), surroundings.clock().wallMillis()),
-                SessionSecret.passwords(config, plugins.storage().values()),
+                SessionSecret.passwords(config, repair.storage().values()),
                 watched.recovery(),
                 this::fail,
                 audit);

@@ -89,6 +89,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     private Running assemble(EnsembleReplica replica) {
         StoredHistory history = new StoredHistory(replica.storage());
         history.finishInstallation();
+
         StorageBridge bridge = new StorageBridge(replica, history, parts().loop(), this::dispatch);
         StateTransfer transfer = new StateTransfer(replica, history, bridge, parts().links());
         StoredMembership stored = new StoredMembership(replica.storage());
@@ -348,6 +349,16 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                     counts.pendingSyncs(),
                     node.upstream()));
         });
+    }
+
+    @Override
+    public boolean supportsRepair() {
+        return true;
+    }
+
+    @Override
+    public void dataDiverged() {
+        submit(ZabNode::dataDiverged);
     }
 
     @Override

@@ -80,8 +80,7 @@ final class SnapshotReceiver implements Incoming {
             if (history.newestSnapshot() > zxid) {
                 throw new StorageException(
                         storage.location() + ": there is a snapshot newer than the leader's, " + Zxid.text(zxid)
-                                + "; clear this server's data directories and restart the server to"
-                                + " resynchronize from the leader",
+                                + ". If the leader has the correct data, run zkTool.sh resync",
                         null);
             }
             SnapshotWriter begun = bridge.beginSnapshot(zxid);

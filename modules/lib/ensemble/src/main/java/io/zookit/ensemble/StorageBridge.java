@@ -135,6 +135,21 @@ final class StorageBridge implements StorageEffects {
     }
 
     @Override
+    public boolean maySetDataAside() {
+        return replica.maySetDataAside();
+    }
+
+    @Override
+    public void setDataAside() {
+        keptZxid = 0;
+        store(() -> {
+            values.cancel(ValueWriter.Value.SETTLED_MEMBERSHIP);
+            replica.setDataAside();
+            report(node -> node.truncated(0));
+        });
+    }
+
+    @Override
     public void reload() {
         afterReload = ZabNode::stateReloaded;
         if (keptZxid == 0) {

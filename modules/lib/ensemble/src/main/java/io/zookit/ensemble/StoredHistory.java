@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes the persistent state of the Zab state machine: the epochs, the <em>commit floor</em> (the highest
@@ -24,6 +26,8 @@ import java.util.Locale;
  * zxids in the log.
  */
 public final class StoredHistory {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredHistory.class);
+
     /** The epoch keys match Apache ZooKeeper's file names, so that a server can switch between implementations. */
     private static final String ACCEPTED_EPOCH = "acceptedEpoch";
 
@@ -117,9 +121,8 @@ public final class StoredHistory {
         try {
             return new long[] {Long.parseUnsignedLong(words[0], HEX), Long.parseUnsignedLong(words[1], HEX)};
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw new CorruptStorageException(storage.location() + ": the value " + COMMITTED
-                    + " does not contain two hexadecimal numbers. Clear this server's data directories and"
-                    + " restart the server to resynchronize from the leader");
+            throw new CorruptStorageException(
+                    storage.location() + ": the value " + COMMITTED + " does not contain two hexadecimal numbers");
         }
     }
 
@@ -145,9 +148,7 @@ public final class StoredHistory {
         }
         String text = new String(value, StandardCharsets.US_ASCII).strip();
         if (!text.matches("[0-9]{1,10}")) {
-            throw new CorruptStorageException(storage.location() + ": the value " + name
-                    + " is not a number. Clear this server's data directories and restart the server to"
-                    + " resynchronize from the leader");
+            throw new CorruptStorageException(storage.location() + ": the value " + name + " is not a number");
         }
         return Long.parseLong(text);
     }
@@ -215,8 +216,7 @@ public final class StoredHistory {
         if (nothingStays && zxid != 0 && !hasSnapshot) {
             throw new StorageException(
                     storage.location() + ": cannot truncate the log after " + Zxid.text(zxid)
-                            + ", because the log has no earlier transactions; clear this server's data"
-                            + " directories and restart the server to resynchronize from the leader",
+                            + ", because the log has no earlier transactions. Run zkTool.sh resync",
                     null);
         }
         storage.log().truncateAfter(nothingStays ? 0 : zxid);
@@ -295,8 +295,17 @@ public final class StoredHistory {
         if (last == 0) {
             return History.startingAt(newestSnapshot());
         }
-        long after = afterZxid();
-        return new History(after, last, epochEnds(after, last));
+        try {
+            long after = afterZxid();
+            return new History(after, last, epochEnds(after, last));
+        } catch (CorruptStorageException damaged) {
+            // Recovery has read the log after the snapshot, so the damage is in an older part.
+            long after = Math.min(newestSnapshot(), last);
+            LOG.warn(
+                    "An old part of the log is damaged: {}. The current data is complete; a learner that needs that part gets a snapshot",
+                    damaged.getMessage());
+            return new History(after, last, epochEnds(after, last));
+        }
     }
 
     /**

@@ -49,11 +49,8 @@ public final class StoredMembership {
         try {
             stored = Membership.parse(value);
         } catch (MembershipFormatException e) {
-            throw new CorruptStorageException(
-                    storage.location() + ": the value " + Membership.STORED_AS + " is not a valid membership: "
-                            + e.getMessage()
-                            + ". Clear this server's data directories and restart the server to resynchronize"
-                            + " from the leader");
+            throw new CorruptStorageException(storage.location() + ": the value " + Membership.STORED_AS
+                    + " is not a valid membership: " + e.getMessage());
         }
         return stored.version() <= configured.version() ? configured : stored;
     }
@@ -95,9 +92,25 @@ public final class StoredMembership {
      * has recorded that its reconfigurations are stored.
      */
     public Recovered recover(Membership newest, long snapshotZxid) {
+        try {
+            return recover(newest, snapshotZxid, settledZxid());
+        } catch (CorruptStorageException damaged) {
+            LOG.warn(
+                    "An old part of the log is damaged: {}. Reading the membership from the snapshot",
+                    damaged.getMessage());
+            Membership committed = inSnapshot(snapshotZxid, newest);
+            if (committed.version() <= newest.version()) {
+                return recover(newest, snapshotZxid, snapshotZxid);
+            }
+            save(committed);
+            return recover(committed, snapshotZxid, snapshotZxid);
+        }
+    }
+
+    private Recovered recover(Membership newest, long snapshotZxid, long afterZxid) {
         Membership counts = newest;
         List<Membership> later = new ArrayList<>();
-        try (LogReader reader = storage.log().read(Math.max(newest.version(), settledZxid()))) {
+        try (LogReader reader = storage.log().read(Math.max(newest.version(), afterZxid))) {
             while (reader.next()) {
                 Membership found = Reconfiguration.in(reader.zxid(), reader.record());
                 if (found != null && reader.zxid() <= snapshotZxid) {

@@ -227,7 +227,11 @@ final class Assessment {
     private boolean isDigestUndecided(List<Member> members) {
         return leader != null
                 && members.stream().anyMatch(Member::diverged)
-                && faultTolerance(members, member -> member.inQuorum() && !member.diverged())
+                && faultTolerance(
+                                members,
+                                member -> member.inQuorum()
+                                        && !member.diverged()
+                                        && member.report().text(Field.UNCONFIRMED) == null)
                         .isEmpty();
     }
 

@@ -159,6 +159,7 @@ public record EnsembleStatus(
         fields.put("digest", report.text(Field.DIGEST));
         fields.put("history_seconds", report.number(Field.HISTORY_SECONDS));
         fields.put("diverged", member.diverged());
+        fields.put("integrity", report.text(Field.INTEGRITY));
         fields.put("write", report.text(Field.WRITE));
         fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
         fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));

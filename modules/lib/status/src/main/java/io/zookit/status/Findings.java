@@ -29,10 +29,26 @@ final class Findings {
     static boolean isReliable(Member member) {
         MemberStatus report = member.report();
         return !member.diverged()
+                && !isAtRisk(report)
                 && !"timed_out".equals(report.text(Field.WRITE))
                 && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
                 && !isUsedUp(report, Field.DISK_HEADROOM_BYTES)
                 && !isUsedUp(report, Field.QUORUM_CERTIFICATE_SECONDS);
+    }
+
+    private static boolean isAtRisk(MemberStatus report) {
+        return "at_risk".equals(report.text(Field.INTEGRITY));
+    }
+
+    private static String withoutLeader(MemberStatus report) {
+        String integrity = String.valueOf(report.text(Field.INTEGRITY));
+        return switch (integrity) {
+            case "damaged", "diverged" ->
+                "has " + integrity + " data and serves no clients. Its repair is waiting because "
+                        + report.text(Field.REPAIR_OBSTACLE);
+            case "copying" -> "has incomplete data, and serves no clients until it has copied a leader's";
+            default -> "is running but has no leader";
+        };
     }
 
     private static boolean isUsedUp(MemberStatus report, Field field) {
@@ -72,7 +88,7 @@ final class Findings {
                     found.add("is " + member.lag() + " transactions behind the leader");
                 }
             }
-            case LEADERLESS -> found.add("is running but has no leader");
+            case LEADERLESS -> found.add(withoutLeader(report));
             case UNKNOWN -> found.add("cannot be queried" + detail);
             case STARTING, DOWN, UNREACHABLE ->
                 found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
@@ -85,6 +101,9 @@ final class Findings {
         }
         if ("timed_out".equals(report.text(Field.WRITE))) {
             found.add("did not complete a write in time");
+        }
+        if (isAtRisk(report)) {
+            found.add("has a damaged file that a restart needs, and has not replaced it yet");
         }
         certificate(report).ifPresent(found::add);
         long stall = Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L);

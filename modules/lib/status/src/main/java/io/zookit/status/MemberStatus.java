@@ -55,6 +55,12 @@ public final class MemberStatus {
         DISK_HEADROOM_BYTES,
         /** {@code ok} or {@code mismatch}: whether the tree's digest equals the leader's. */
         DIGEST,
+        /** Present if the member's data is a copy of a leader's that no quorum has confirmed. */
+        UNCONFIRMED,
+        /** {@code ok}, {@code at_risk}, {@code damaged}, {@code diverged} or {@code copying}: the state of the stored data. */
+        INTEGRITY,
+        /** Why a member with damaged or diverged data has not started its repair. */
+        REPAIR_OBSTACLE,
         /** The time for which the transaction log has made no progress. */
         LOG_STALL_MILLIS,
         /** The time until the first of the member's certificates expires; negative after that. */

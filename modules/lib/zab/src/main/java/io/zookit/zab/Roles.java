@@ -125,6 +125,14 @@ final class Roles implements Transitions {
     }
 
     @Override
+    public void setDataAside() {
+        effects.electionStarted("this server is setting its data aside");
+        storage.setAside();
+        election.vote(Vote.NONE);
+        look();
+    }
+
+    @Override
     public void redeliver(long serverId, ElectionNotification vote) {
         role.voteReceived(serverId, vote);
     }

@@ -12,6 +12,7 @@ import io.zookit.zab.driver.TransferOutcome;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.election.Election;
+import io.zookit.zab.election.Vote;
 import io.zookit.zab.leader.Leading;
 import io.zookit.zab.learner.LearnerRole;
 import io.zookit.zab.membership.Membership;
@@ -416,6 +417,15 @@ public final class ZabNode {
     public void purged(long afterZxid) {
         if (isRunning()) {
             storage.log().purged(afterZxid);
+        }
+    }
+
+    /** Reports that this server's data differs from that of a quorum. The node leaves its role until it is repaired. */
+    public void dataDiverged() {
+        if (isRunning() && !election.eligibility().isDamaged()) {
+            election.eligibility().distrustData();
+            election.vote(Vote.NONE);
+            roles.startElection("the data of this server has diverged");
         }
     }
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *   server 1 of 1 2 3 +4 log 1/5 accepted 1 current 1     the node; +4 is an observer
  *   start · time 50 · up 2 · down 2 · vote 2 LOOKING 3 1/5 round 1 epoch 1
  *   learner 7 · leader -1 · cut 7 · from 7 ACK 1/0
- *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES · marked PART · unmarked
+ *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES · marked PART · unmarked · diverged · allow-repair
  *   server 1 of 1 2 3 log 1/9 committed 1/7 origin 5      both are shown when they are saved; committed - for data without a mark
  *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
  *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
@@ -58,6 +58,7 @@ final class Transcript implements ZabEffects, StorageEffects {
     private boolean reconfig;
     private boolean floor;
     private boolean fencing;
+    private boolean repairAllowed;
     private long now;
 
     /** Plays a transcript; the same text with the effects that there really were. */
@@ -96,6 +97,8 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "saved" -> node.epochsSaved(number(words[1]), number(words[2]));
             case "marked" -> node.unsyncedSaved(Unsynced.valueOf(words.length > 1 ? words[1] : "YES"));
             case "unmarked" -> node.unsyncedSaved(Unsynced.NO);
+            case "diverged" -> node.dataDiverged();
+            case "allow-repair" -> repairAllowed = true;
             case "truncated" -> node.truncated(zxid(words[1]));
             case "reloaded" -> node.stateReloaded();
             case "snapshot-members" -> node.snapshotMembers(named(words, 1));
@@ -352,6 +355,7 @@ final class Transcript implements ZabEffects, StorageEffects {
                     case NO -> "remove the mark";
                     case PART -> "mark as having a part";
                     case YES -> "mark as unsynced";
+                    case DAMAGED -> "mark as damaged";
                 });
     }
 
@@ -411,6 +415,16 @@ final class Transcript implements ZabEffects, StorageEffects {
     @Override
     public void discardHistory() {
         effects.add("discard the history");
+    }
+
+    @Override
+    public boolean maySetDataAside() {
+        return repairAllowed;
+    }
+
+    @Override
+    public void setDataAside() {
+        effects.add("set the data aside");
     }
 
     @Override

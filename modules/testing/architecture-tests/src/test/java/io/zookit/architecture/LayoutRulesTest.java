@@ -52,6 +52,7 @@ class LayoutRulesTest {
             Map.entry("tree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
+            Map.entry("integrity", Set.of("io.zookit.spi", "io.zookit.wire", "org.slf4j")),
             Map.entry("relay", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("zab", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry(
@@ -72,6 +73,7 @@ class LayoutRulesTest {
             Map.entry(
                     "pipeline",
                     Set.of(
+                            "io.zookit.integrity",
                             "io.zookit.operation",
                             "io.zookit.monitoring",
                             "io.zookit.spi",
@@ -85,6 +87,7 @@ class LayoutRulesTest {
             Map.entry(
                     "server",
                     Set.of(
+                            "io.zookit.integrity",
                             "io.zookit.subtree",
                             "io.zookit.pipeline",
                             "io.zookit.status",
@@ -99,6 +102,7 @@ class LayoutRulesTest {
             Map.entry(
                     "simulator",
                     Set.of(
+                            "io.zookit.integrity",
                             "io.zookit.model",
                             "io.zookit.wire",
                             "io.zookit.client",
@@ -116,6 +120,7 @@ class LayoutRulesTest {
             Map.entry(
                     "cli",
                     Set.of(
+                            "io.zookit.integrity",
                             "io.zookit.subtree",
                             "io.zookit.server",
                             "io.zookit.kernel",

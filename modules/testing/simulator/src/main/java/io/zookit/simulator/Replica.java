@@ -1,5 +1,7 @@
 package io.zookit.simulator;
 
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.IntegrityOptions;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.pipeline.Pipeline;
@@ -65,6 +67,7 @@ final class Replica {
                 transport,
                 process.member(),
                 process.plugin(),
+                new DataRepair(process.plugin(), null, new IntegrityOptions(0, true, false)),
                 expiry,
                 List.of(access),
                 List.of(access),

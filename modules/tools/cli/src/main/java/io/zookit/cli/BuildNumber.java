@@ -16,8 +16,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Determines the number of the Zookit build that a command-line argument refers to. */
 final class BuildNumber implements ITypeConverter<Integer> {
-    /** The commits of builds 1 to 3, which do not record their number. */
-    private static final List<String> COMMITS = List.of("550ac27", "8e8a143", "9e86e2c");
+    /** The commits of the released builds, in order. */
+    private static final List<String> COMMITS = List.of("550ac27", "8e8a143", "9e86e2c", "7470459");
 
     @Override
     public Integer convert(String argument) throws IOException {

@@ -102,6 +102,7 @@ final class CheckConfigCommand implements Callable<Integer> {
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
             problems.addAll(ListenAddressCheck.run(config));
             compareStorages(new DataLocation(file, config), tools, problems);
+            problems.addAll(DataCheck.problems(new DataLocation(file, config), tools));
             if (!skipDataSize) {
                 DataLimitCheck.run(new DataLocation(file, config), ServerHeap.ofThisJvm(), tools)
                         .ifPresent(problems::add);

@@ -19,7 +19,16 @@ final class CommandGroups implements IHelpSectionRenderer {
             new Group("Read single data files", List.of("log", "snapshot", "compare", "subtree")),
             new Group(
                     "Inspect and change a data directory (stop the server first)",
-                    List.of("doctor", "verify", "summary", "dump", "convert", "members", "resync", "force-quorum")));
+                    List.of(
+                            "doctor",
+                            "verify",
+                            "summary",
+                            "dump",
+                            "convert",
+                            "members",
+                            "resync",
+                            "force-quorum",
+                            "salvage")));
 
     @Override
     public String render(Help help) {

@@ -1,9 +1,14 @@
 package io.zookit.cli;
 
 import io.zookit.history.IndexDirectory;
+import io.zookit.integrity.Damage;
+import io.zookit.integrity.IntegrityCheck;
+import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.StoredExtent;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Zxid;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
@@ -24,7 +29,12 @@ import java.util.TreeMap;
 final class Conversion {
     /** The keys of the metadata values that are copied with the data. */
     private static final List<String> VALUES = List.of(
-            "acceptedEpoch", "currentEpoch", MembersCommand.STORED_AS, "sessionSecret", "unsynced", "committed");
+            StoredValues.ACCEPTED_EPOCH,
+            StoredValues.CURRENT_EPOCH,
+            StoredValues.MEMBERSHIP,
+            StoredValues.SESSION_SECRET,
+            StoredValues.UNSYNCED,
+            StoredValues.COMMITTED);
 
     private final Main tools;
     private final DataLocation origin;
@@ -129,6 +139,11 @@ final class Conversion {
      * copy is read.
      */
     private Written write(Storage source) {
+        for (Damage damage : new IntegrityCheck(source, IntegritySettings.of(origin.config())).values()) {
+            if (damage.cost() == Damage.Cost.STATE) {
+                throw new CorruptStorageException(damage.text() + ". Nothing was converted");
+            }
+        }
         StoredState state = StoredState.of(source);
         state.remarks().forEach(remark -> out.println("note: " + remark));
         out.println("read " + Zxid.text(state.zxid()) + " from " + source.location());

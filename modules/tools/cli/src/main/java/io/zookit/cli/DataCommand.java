@@ -41,16 +41,6 @@ abstract class DataCommand implements Callable<Integer> {
     }
 
     /**
-     * Runs the command if the argument is a file, such as a backup, instead of a data location.
-     *
-     * @return the exit code, or {@code null} if the argument is not such a file
-     */
-    @Nullable
-    Integer runOnFile(Main tools, PrintWriter out) {
-        return null;
-    }
-
-    /**
      * Validates the options before any data is accessed.
      *
      * @throws ToolException if one is invalid
@@ -66,11 +56,7 @@ abstract class DataCommand implements Callable<Integer> {
     public final Integer call() {
         checkOptions();
         PrintWriter out = Console.require(spec).commandLine().getOut();
-        Integer file = runOnFile(Console.require(main), out);
-        if (file != null) {
-            out.flush();
-            return file;
-        }
+
         Main tools = Console.require(main);
         DataLocation data = DataLocation.parse(place, tools);
         Integer done = runBeside(data, tools, out);

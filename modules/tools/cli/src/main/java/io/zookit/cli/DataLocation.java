@@ -101,20 +101,28 @@ record DataLocation(String text, Config config) {
      * @throws ToolException if there is no data; nothing is changed in that case
      */
     Opened open(Main main) {
+        requireDirectories();
+        Opened opened = openAny(main);
+        if (opened.isEmpty()) {
+            opened.undo();
+            throw noData();
+        }
+        return opened;
+    }
+
+    void requireDirectories() {
         for (Path directory : directories()) {
             if (!Files.isDirectory(directory)) {
                 throw new ToolException(directory + " does not exist: " + text + " contains no data");
             }
         }
-        Opened opened = openAny(main);
-        if (opened.isEmpty()) {
-            opened.undo();
-            throw new ToolException(text + ": there is no data of this storage in "
-                    + String.join(
-                            " and ", directories().stream().map(Path::toString).toList())
-                    + "; specify the storage, for example files: for Apache's version-2");
-        }
-        return opened;
+    }
+
+    ToolException noData() {
+        return new ToolException(text + ": there is no data of this storage in "
+                + String.join(
+                        " and ", directories().stream().map(Path::toString).toList())
+                + "; specify the storage, for example files: for Apache's version-2");
     }
 
     /**

@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
+import io.zookit.integrity.Damage;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
@@ -41,6 +42,9 @@ final class DoctorCommand implements Callable<Integer> {
 
     private final List<String> findings = new ArrayList<>();
 
+    /** The damage with which a member starts, and then waits for its repair. */
+    private final List<String> repairable = new ArrayList<>();
+
     @Override
     public Integer call() {
         PrintWriter out = Console.require(spec).commandLine().getOut();
@@ -51,13 +55,17 @@ final class DoctorCommand implements Callable<Integer> {
             DataLocation place = DataLocation.parse(file, tools);
             place.directories().forEach(directory -> examine(directory, out));
             if (findings.isEmpty()) {
-                examineData(place, tools, out);
+                examineIntegrity(place, tools, out);
             }
         }
         findings.forEach(finding -> out.println("FOUND " + finding));
-        out.println(findings.isEmpty() ? "no problems found: a server would start" : "a server would not start");
+        repairable.forEach(finding -> out.println("FOUND " + finding));
+        String starts = repairable.isEmpty()
+                ? "no problems found: a server would start"
+                : "a server would start, but needs a repair";
+        out.println(findings.isEmpty() ? starts : "a server would not start");
         out.flush();
-        return findings.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        return findings.isEmpty() && repairable.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
     }
 
     private void examine(Path directory, PrintWriter out) {
@@ -87,6 +95,26 @@ final class DoctorCommand implements Callable<Integer> {
             return Files.getOwner(directory).getName();
         } catch (IOException | UnsupportedOperationException unknown) {
             return "an unknown user";
+        }
+    }
+
+    private void examineIntegrity(DataLocation place, Main tools, PrintWriter out) {
+        if (place.hasFolder()) {
+            try (DataCheck check = new DataCheck(place, tools)) {
+                check.readState();
+                for (Damage damage : check.findings()) {
+                    if (check.stopsStartup(damage)) {
+                        findings.add("data: " + check.advice(damage));
+                    } else if (damage.cost() == Damage.Cost.STATE) {
+                        repairable.add("data: " + check.advice(damage));
+                    }
+                }
+            } catch (StorageException e) {
+                findings.add("data: " + e.getMessage());
+            }
+        }
+        if (findings.isEmpty() && repairable.isEmpty()) {
+            examineData(place, tools, out);
         }
     }
 

@@ -55,6 +55,7 @@ import picocli.CommandLine.Option;
             MembersCommand.class,
             ResyncCommand.class,
             ForceQuorumCommand.class,
+            SalvageCommand.class,
             CheckConfigCommand.class,
             DoctorCommand.class,
             KeysCommand.class,

@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
+import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.StoredExtent;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class MembersCommand extends DataCommand {
     /** The key under which a storage plugin holds the membership. */
-    static final String STORED_AS = "membership";
+    static final String STORED_AS = StoredValues.MEMBERSHIP;
 
     @Option(
             names = "--replace",

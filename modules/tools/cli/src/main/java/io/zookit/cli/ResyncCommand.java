@@ -2,12 +2,18 @@ package io.zookit.cli;
 
 import static io.zookit.cli.EnsembleAccess.refusal;
 
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.IntegrityOptions;
+import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus.Field;
 import java.util.HashSet;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sets the data of a stopped member aside, but only if the running members have a copy on which a quorum agrees. */
@@ -28,11 +34,41 @@ final class ResyncCommand extends EnsembleCommand {
             description = "The client addresses of the members, as HOST:PORT,HOST:PORT.")
     private String servers = "";
 
+    @Option(
+            names = "--trust-leader",
+            description =
+                    "Also count members whose data is only a copy of the leader's. Use this after you have compared the data.")
+    private boolean trustLeader;
+
     @Override
     public Integer call() throws InterruptedException {
         DataLocation data = DataLocation.parse(file, main());
-        // Opening the data fails while the server is running.
-        data.open(main()).close();
+        data.requireDirectories();
+        if (!data.hasFolder()) {
+            throw data.noData();
+        }
+        IntegrityOptions options = IntegritySettings.of(data.config());
+        if (!options.isMember()) {
+            throw refusal(file + " is not the configuration of an ensemble member. Nothing was changed.");
+        }
+        DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(main()));
+        CreatedFiles created = CreatedFiles.since(data.directories());
+        try (DataRepair repair = new DataRepair(data.load(main()), site, options)) {
+            // This fails while the server is running, and keeps a supervisor from starting it during the checks.
+            repair.open();
+            requireGoodCopy();
+            site.obstacle().ifPresent(obstacle -> {
+                throw refusal("Cannot set the data aside: " + obstacle + ". Nothing was changed.");
+            });
+            repair.setAside().forEach(folder -> out().println("The old data is kept in " + folder + "."));
+        } finally {
+            created.giveToOwners();
+        }
+        out().println("Start the server. It copies the data from the leader.");
+        return Main.EXIT_NORMAL;
+    }
+
+    private void requireGoodCopy() throws InterruptedException {
         // Digests are compared only at a write, so those from before the last election prove nothing.
         EnsembleStatus status = access(servers).statusAfterWrites();
         requireLeader(status);
@@ -50,12 +86,13 @@ final class ResyncCommand extends EnsembleCommand {
                             + describe(status)
                             + " Nothing was changed. Start the server again.");
         }
-        // A supervisor may have restarted the server during the checks.
-        data.open(main()).close();
-        DirectoryRenames.intoSubdirectory(data, System.currentTimeMillis())
-                .folders()
-                .forEach(folder -> out().println("The old data is kept in " + folder + "."));
-        out().println("Start the server. It copies the data from the leader.");
-        return Main.EXIT_NORMAL;
+        status.members().stream()
+                .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
+                .forEach(member -> agreeing.remove(member.id()));
+        if (!trustLeader && config.faultTolerance(agreeing).isEmpty()) {
+            throw refusal(
+                    "Refusing to set the data aside: the other voters have only copied their data from one another, so this may be the last good copy."
+                            + " Nothing was changed. If the leader's data is correct, add --trust-leader.");
+        }
     }
 }

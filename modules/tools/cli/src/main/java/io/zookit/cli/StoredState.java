@@ -1,12 +1,13 @@
 package io.zookit.cli;
 
+import io.zookit.integrity.Damage;
+import io.zookit.integrity.StateReader;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +52,7 @@ final class StoredState {
     private long exactFrom;
     private long mismatches;
     private long firstMismatch;
+    private boolean differs;
 
     private StoredState() {}
 
@@ -59,41 +62,31 @@ final class StoredState {
      * @throws StorageException if a server would not start with this data
      */
     static StoredState of(Storage storage) {
-        List<String> damages = new ArrayList<>();
-        List<PassedOver> passedOver = new ArrayList<>();
-        for (long zxid : storage.snapshots().zxids()) {
-            StoredState state = new StoredState();
-            try {
-                state.load(storage.snapshots(), zxid);
-            } catch (CorruptStorageException | BrokenSnapshotException damaged) {
-                damages.add("passed over: " + damaged.getMessage());
-                passedOver.add(new PassedOver(zxid, null));
-                continue;
-            } catch (StorageException unreadable) {
-                damages.add("passed over: " + unreadable.getMessage());
-                passedOver.add(new PassedOver(zxid, unreadable));
-                continue;
-            }
-            state.remarks.addAll(damages);
-            state.replay(storage, passedOver);
-            return state;
-        }
-        StoredState fresh = new StoredState();
-        fresh.remarks.addAll(damages);
-        fresh.replay(storage, passedOver);
-        return fresh;
+        return upToDamage(storage, failure -> {
+            throw failure;
+        });
     }
 
-    /**
-     * A snapshot that was skipped in favor of an older one.
-     *
-     * @param unreadable the read failure, such as a disk error; {@code null} if the content is corrupt
-     */
-    private record PassedOver(long zxid, @Nullable StorageException unreadable) {
-        /** Returns whether recovery treats this snapshot as evidence of a transaction that the log must contain. */
-        boolean isProof() {
-            return Zxid.counter(zxid) != 0 || unreadable != null;
+    /** Recovers the state up to the first damage, which is passed to a handler. */
+    static StoredState upToDamage(Storage storage, Consumer<StorageException> onDamage) {
+        List<String> skipped = new ArrayList<>();
+        StateReader reader = new StateReader(storage, failure -> skipped.add("passed over: " + failure.getMessage()));
+        StoredState state = reader.loadSnapshot(zxid -> ofSnapshot(storage.snapshots(), zxid))
+                .orElseGet(StoredState::new);
+        state.remarks.addAll(skipped);
+        try {
+            reader.replay((zxid, record) -> state.apply(storage, zxid, record));
+        } catch (StorageException failure) {
+            if (!Damage.isShownBy(failure)) {
+                throw failure;
+            }
+            onDamage.accept(failure);
         }
+        if (state.mismatches > 0) {
+            state.remarks.add(state.mismatches + " transactions, the first " + Zxid.text(state.firstMismatch)
+                    + ", have a recorded digest that differs from the digest after replay");
+        }
+        return state;
     }
 
     /**
@@ -103,7 +96,12 @@ final class StoredState {
      */
     static StoredState ofSnapshot(SnapshotStore snapshots, long zxid) {
         StoredState state = new StoredState();
-        state.load(snapshots, zxid);
+        try {
+            state.load(snapshots, zxid);
+        } catch (BrokenSnapshotException | WireFormatException malformed) {
+            throw new CorruptStorageException(
+                    "snapshot of " + Zxid.text(zxid) + ": " + malformed.getMessage(), malformed);
+        }
         return state;
     }
 
@@ -119,58 +117,6 @@ final class StoredState {
         }
     }
 
-    private void replay(Storage storage, List<PassedOver> passedOver) {
-        long first = storage.log().firstZxid();
-        boolean isBetween = passedOver.stream().anyMatch(each -> each.zxid > snapshotZxid && each.zxid < first);
-        if (first > snapshotZxid && (isBetween || !Zxid.follows(first, snapshotZxid))) {
-            throw refusal(
-                    passedOver,
-                    storage.location() + ": the log begins with " + Zxid.text(first)
-                            + ", but the newest valid snapshot ends with " + Zxid.text(snapshotZxid)
-                            + "; the transactions in between are missing. Restore the missing files");
-        }
-        long previous = snapshotZxid;
-        try (LogReader reader = storage.log().read(snapshotZxid)) {
-            while (reader.next()) {
-                if (!Zxid.follows(reader.zxid(), previous)) {
-                    throw new CorruptStorageException(storage.location() + ": the log goes from " + Zxid.text(previous)
-                            + " to " + Zxid.text(reader.zxid()) + "; transactions are missing");
-                }
-                requireNothingBetween(storage, passedOver, previous, reader.zxid());
-                previous = reader.zxid();
-                apply(storage, reader.zxid(), reader.record());
-            }
-        }
-        requireNothingBetween(storage, passedOver, previous, Long.MAX_VALUE);
-        if (mismatches > 0) {
-            remarks.add(mismatches + " transactions, the first " + Zxid.text(firstMismatch)
-                    + ", have a recorded digest that differs from the digest after replay");
-        }
-    }
-
-    /** Fails, as recovery does, if a skipped snapshot shows that the log lacks a transaction. */
-    private static void requireNothingBetween(Storage storage, List<PassedOver> passedOver, long previous, long next) {
-        for (PassedOver each : passedOver) {
-            if (each.zxid > previous && each.zxid < next && each.isProof()) {
-                throw refusal(
-                        passedOver,
-                        storage.location() + ": the snapshot of " + Zxid.text(each.zxid)
-                                + " is corrupt, and the log after " + Zxid.text(previous)
-                                + " skips that transaction. Restore the snapshot");
-            }
-        }
-    }
-
-    /** Returns the read failure of a skipped snapshot if there is one, otherwise an exception for the missing data. */
-    private static StorageException refusal(List<PassedOver> passedOver, String missing) {
-        for (PassedOver each : passedOver) {
-            if (each.unreadable != null) {
-                return each.unreadable;
-            }
-        }
-        return new CorruptStorageException(missing);
-    }
-
     private void apply(Storage storage, long zxid, ByteBuffer record) {
         LoggedTxn logged = decode(storage, zxid, record);
         tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
@@ -181,12 +127,10 @@ final class StoredState {
             sessions.remove(logged.header().sessionId());
         }
         LoggedTxn.Digest digest = logged.digest();
-        if (digest != null
-                && digest.version() == LoggedTxn.Digest.CURRENT_VERSION
-                && zxid >= exactFrom
-                && digest.value() != tree.digest()) {
+        if (digest != null && digest.version() == LoggedTxn.Digest.CURRENT_VERSION && zxid >= exactFrom) {
+            differs = digest.value() != tree.digest();
             firstMismatch = mismatches == 0 ? zxid : firstMismatch;
-            mismatches++;
+            mismatches += differs ? 1 : 0;
         }
     }
 
@@ -276,6 +220,11 @@ final class StoredState {
     /** Returns the zxid of the loaded snapshot, or 0 if there was none. */
     long snapshotZxid() {
         return snapshotZxid;
+    }
+
+    /** Returns whether the tree differs from the last digest in the log. */
+    boolean differsFromLog() {
+        return differs;
     }
 
     boolean snapshotHasDigest() {

@@ -3,9 +3,7 @@ package io.zookit.cli;
 import static io.zookit.cli.EnsembleAccess.refusal;
 
 import io.zookit.config.Config;
-import io.zookit.kernel.StoredExtent;
 import io.zookit.model.ZnodePath;
-import io.zookit.spi.storage.Storage;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.Network;
 import io.zookit.status.ProbeException;
@@ -16,31 +14,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The stored data and the membership of a stopped member whose quorum is lost.
+ * The membership of a stopped member whose quorum is lost.
  *
  * @param self the member's own line in its configuration
  * @param others the other voters of the configured and the stored memberships
- * @param values the stored values that a new ensemble keeps
- * @param incomplete whether the member was still receiving the data from a leader
  */
-record Survivor(
-        ServerLine self,
-        List<ServerLine> others,
-        StoredState state,
-        StoredExtent extent,
-        Map<String, byte[]> values,
-        boolean incomplete) {
-    private static final List<String> KEPT_VALUES = List.of("sessionSecret", SnapshotConversion.FORMAT);
+record Survivor(ServerLine self, List<ServerLine> others) {
 
-    static Survivor read(Config config, Storage storage) {
+    static Survivor read(Config config, ReadableData data) {
         long id = serverId(config);
         String configured = MembersCommand.configured(config).replace(" ", "");
         ServerLine self = lines(configured)
@@ -48,11 +34,10 @@ record Survivor(
                 .findFirst()
                 .orElseThrow(
                         () -> new ToolException("The configuration has no line server." + id + " for this server."));
-        StoredState state = StoredState.of(storage);
-        Znode logged = state.tree().find(ZnodePath.CONFIG);
+        Znode logged = data.state().tree().find(ZnodePath.CONFIG);
         List<ServerLine> others = Stream.of(
                         configured,
-                        text(storage.values().get(MembersCommand.STORED_AS)),
+                        data.values().membership(),
                         logged == null || logged.dataLength() <= 0
                                 ? ""
                                 : new String(
@@ -64,15 +49,7 @@ record Survivor(
                 .filter(line -> line.voter() && line.id() != id)
                 .distinct()
                 .toList();
-        Map<String, byte[]> values = new TreeMap<>();
-        KEPT_VALUES.forEach(name -> values.computeIfAbsent(name, storage.values()::get));
-        return new Survivor(
-                self,
-                others,
-                state,
-                StoredExtent.of(storage),
-                values,
-                List.of("yes", "part").contains(text(storage.values().get("unsynced"))));
+        return new Survivor(self, others);
     }
 
     private static long serverId(Config config) {
@@ -83,10 +60,6 @@ record Survivor(
         } catch (IOException | NumberFormatException unreadable) {
             throw new ToolException("Cannot read the server id from " + config.myidFile() + ": " + unreadable);
         }
-    }
-
-    private static String text(byte @Nullable [] value) {
-        return value == null ? "" : new String(value, StandardCharsets.UTF_8);
     }
 
     private static Stream<ServerLine> lines(String members) {

@@ -1,53 +1,132 @@
 package io.zookit.cli;
 
+import io.zookit.integrity.Damage;
+import io.zookit.integrity.Damage.Cost;
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.tree.BrokenSnapshotException;
-import java.io.PrintWriter;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
-/** Reads all stored data and verifies every checksum and digest. */
+/** Reads all stored data, verifies every checksum and digest, and reports what each damage costs. */
 @Command(
         name = "verify",
         description =
                 "Verify the checksums of all snapshots and the log, then check whether a server would start. If PLACE"
                         + " is a backup file, or - for standard input, verify and summarize the backup.",
         mixinStandardHelpOptions = true)
-final class VerifyCommand extends DataCommand {
-    private int findings;
+final class VerifyCommand extends ToolCommand {
+    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + Main.PLACE)
+    private String place = "";
+
+    private int damagedFiles;
+    private boolean historyHasGap;
 
     @Override
-    @Nullable
-    Integer runOnFile(Main tools, PrintWriter out) {
-        return BackupText.verify(place(), tools.properties(), out);
+    public Integer call() {
+        try {
+            Integer backup = BackupText.verify(place, main().properties(), out());
+            return backup != null ? backup : verify(DataLocation.parse(place, main()));
+        } finally {
+            out().flush();
+        }
     }
 
-    @Override
-    int run(Storage storage, PrintWriter out) {
-        for (long zxid : storage.snapshots().zxids()) {
-            check(out, "snapshot of " + Zxid.text(zxid), () -> {
+    private int verify(DataLocation data) {
+        data.requireDirectories();
+        try (DataCheck check = new DataCheck(data, main())) {
+            if (check.isEmpty()) {
+                throw data.noData();
+            }
+            check.storage().ifPresent(this::verifyFiles);
+            Optional<StoredState> state = check.loadState();
+            state.ifPresent(loaded -> loaded.remarks().forEach(remark -> out().println("note: " + remark)));
+            check.findings().forEach(damage -> out().println(
+                            (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
+            boolean valid = !check.hasLostState() && report(state.orElseThrow());
+            return valid && check.findings().isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        }
+    }
+
+    /** Prints the result for a state that a server would start with, and returns whether all files are valid. */
+    private boolean report(StoredState state) {
+        if (state.differsFromLog()) {
+            out().println(
+                            "state: INVALID: the data does not match the last digest in the log. A server would start; see \"Digest mismatch\" in the runbook.");
+            return false;
+        }
+        out().println("state: valid, " + Zxid.text(state.zxid()) + ", "
+                + state.tree().nodeCount() + " znodes, digest " + state.tree().digest());
+        if (damagedFiles > 0) {
+            out().println(new Damage(
+                                    historyHasGap ? Cost.HISTORY : Cost.NONE,
+                                    "A server would start without the invalid files")
+                            .text()
+                    + ".");
+        }
+        return damagedFiles == 0;
+    }
+
+    private void verifyFiles(Storage storage) {
+        storage.repairs().forEach(repair -> out().println("note: at startup: " + repair));
+        List<Long> snapshots = storage.snapshots().zxids();
+        for (long zxid : snapshots) {
+            boolean valid = check("snapshot of " + Zxid.text(zxid), () -> {
                 StoredState state = StoredState.ofSnapshot(storage.snapshots(), zxid);
                 return state.tree().nodeCount() + " znodes, " + state.sessions().size() + " sessions";
             });
+            // The state has been recovered without the newest snapshot, but an older one may be the start of the
+            // history.
+            historyHasGap |= !valid && zxid != snapshots.get(0);
         }
-        check(out, "log", () -> readLog(storage));
-        check(out, "state", () -> {
-            StoredState state = StoredState.of(storage);
-            state.remarks().forEach(remark -> out.println("note: " + remark));
-            return Zxid.text(state.zxid()) + ", " + state.tree().nodeCount() + " znodes, digest "
-                    + state.tree().digest();
-        });
-        return findings == 0 ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        historyHasGap |= !check("log", () -> readLog(storage, snapshots));
+        storage.archive()
+                .ifPresent(archive -> verifyRetired(archive, storage.log().firstZxid()));
     }
 
-    private static String readLog(Storage storage) {
+    private void verifyRetired(StorageArchive archive, long firstLiveZxid) {
+        for (StorageArchive.Segment segment : archive.segments()) {
+            if (firstLiveZxid == 0 || segment.firstZxid() < firstLiveZxid) {
+                historyHasGap |= !check(
+                        "history from " + Zxid.text(segment.firstZxid()),
+                        () -> archive.read(segment).map(VerifyCommand::count).orElse(0L) + " transactions");
+            }
+        }
+    }
+
+    private static long count(LogReader reader) {
+        try (reader) {
+            long count = 0;
+            while (reader.next()) {
+                count++;
+            }
+            return count;
+        }
+    }
+
+    private static String readLog(Storage storage, List<Long> snapshots) {
         long count = 0;
+        long previous = 0;
         try (LogReader reader = storage.log().read(-1)) {
             while (reader.next()) {
-                StoredState.decode(storage, reader.zxid(), reader.record());
+                long zxid = reader.zxid();
+                // Apache ZooKeeper keeps its log when it receives a snapshot, which leaves a gap before that snapshot.
+                if (count > 0
+                        && !Zxid.follows(zxid, previous)
+                        && snapshots.stream().noneMatch(snapshot -> Zxid.follows(zxid, snapshot))
+                        && !snapshots.isEmpty()
+                        && zxid > snapshots.get(snapshots.size() - 1)) {
+                    throw new CorruptStorageException("the transactions between " + Zxid.text(previous) + " and "
+                            + Zxid.text(zxid) + " are missing");
+                }
+                StoredState.decode(storage, zxid, reader.record());
+                previous = zxid;
                 count++;
             }
         }
@@ -58,17 +137,16 @@ final class VerifyCommand extends DataCommand {
                                 + Zxid.text(storage.log().lastZxid()));
     }
 
-    private interface Reading {
-        String run();
-    }
-
-    private void check(PrintWriter out, String what, Reading reading) {
+    private boolean check(String what, Supplier<String> reading) {
         try {
-            out.println(what + ": valid, " + reading.run());
-        } catch (StorageException | BrokenSnapshotException e) {
-            findings++;
-            out.println(what + ": INVALID: " + e.getMessage());
+            out().println(what + ": valid, " + reading.get());
+            return true;
+        } catch (StorageException e) {
+            damagedFiles++;
+            out().println(what + ": INVALID: " + e.getMessage());
+            return false;
+        } finally {
+            out().flush();
         }
-        out.flush();
     }
 }

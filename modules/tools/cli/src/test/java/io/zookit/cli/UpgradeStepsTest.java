@@ -91,7 +91,7 @@ class UpgradeStepsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2", "550ac27, 1", "8E8A143, 2", "9e86e2ca, 3"})
+    @CsvSource({"2, 2", "550ac27, 1", "8E8A143, 2", "9e86e2ca, 3", "7470459, 4"})
     void aBuildIsNamedByNumberOrCommit(String argument, int build) throws IOException {
         assertEquals(build, new BuildNumber().convert(argument));
     }

@@ -178,4 +178,19 @@ public interface EnsembleConsensus extends Consensus {
      * cycle. If the replica never calls it, the consensus wakes one of its own threads.
      */
     default void roundEnded() {}
+
+    /**
+     * Returns whether this consensus can repair a member. If so, a member with damaged data starts with an empty storage
+     * whose value {@code unsynced} is {@code damaged}. The consensus must then neither vote nor store any history until it has
+     * called {@link EnsembleReplica#setDataAside}. Otherwise damaged data stops the startup.
+     */
+    default boolean supportsRepair() {
+        return false;
+    }
+
+    /**
+     * Reports that a quorum of the other members has different data. The consensus ends this member's role, and repairs it.
+     * Called only if it {@link #supportsRepair}.
+     */
+    default void dataDiverged() {}
 }

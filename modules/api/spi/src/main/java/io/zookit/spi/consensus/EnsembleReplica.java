@@ -233,6 +233,19 @@ public interface EnsembleReplica extends Replica {
      */
     default void dataIncomplete() {}
 
+    /** Returns whether the configuration and the free space allow {@link #setDataAside} now. */
+    default boolean maySetDataAside() {
+        return false;
+    }
+
+    /**
+     * Replaces the storage's content with that of a member that has lost its data, except for the accepted epoch and the
+     * membership. The old files are kept. Call this in a task of {@link #afterLog} while LOOKING, and then {@link #reload}.
+     */
+    default void setDataAside() {
+        throw new IllegalStateException("this replica cannot set its data aside");
+    }
+
     /**
      * Reports that the membership assigns a new client address to this server. Existing connections stay open.
      *

@@ -37,6 +37,13 @@ public final class MemberAttributes {
         }
     }
 
+    /** Removes an attribute of this server, if it is set. */
+    public void remove(String key) {
+        if (own.remove(key) != null && started) {
+            publisher.accept(own());
+        }
+    }
+
     /** Returns a copy of this server's attributes. Thread-safe. */
     public Map<String, String> own() {
         return Map.copyOf(own);

@@ -120,13 +120,28 @@ public final class Administration implements StateAccess, AutoCloseable {
         return takeSnapshot(true).zxid();
     }
 
+    /**
+     * Takes a snapshot even if one of the current state exists, because that one may be damaged.
+     *
+     * @return its zxid
+     * @throws ServerBusyException if the snapshot cannot be taken
+     */
+    public long rewriteSnapshot() {
+        return writeSnapshot(inspection.callOnStateThread(facts::lastZxid), false)
+                .zxid();
+    }
+
     private StoredSnapshot takeSnapshot(boolean toReclaim) {
         SnapshotStore store = facts.parts().storage().snapshots();
-        SnapshotAt before = facts.lastSnapshot();
         long zxid = inspection.callOnStateThread(facts::lastZxid);
-        if (before.zxid() == zxid && store.zxids().contains(zxid)) {
-            return new Taken(store, zxid);
-        }
+        return facts.lastSnapshot().zxid() == zxid && store.zxids().contains(zxid)
+                ? new Taken(store, zxid)
+                : writeSnapshot(zxid, toReclaim);
+    }
+
+    private StoredSnapshot writeSnapshot(long zxid, boolean toReclaim) {
+        SnapshotStore store = facts.parts().storage().snapshots();
+        SnapshotAt before = facts.lastSnapshot();
         boolean atRest = inspection.callOnStateThread(() -> want(zxid, toReclaim));
         while (!atRest) {
             pause();

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.inspection;
 
+import io.zookit.integrity.DataState;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
@@ -39,6 +40,11 @@ final class MemberStatusReport {
                                 .count())
                 .set(Field.ZNODES, facts.nodeCount())
                 .set(Field.LOG_STALL_MILLIS, facts.logHangsMillis());
+        DataState data = facts.dataState();
+        status.set(Field.INTEGRITY, data.text());
+        if (data.awaitsRepair()) {
+            status.set(Field.REPAIR_OBSTACLE, facts.parts().repair().obstacle());
+        }
         if (ensemble != null) {
             status.set(Field.ID, facts.options().description().machine().serverId())
                     .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
@@ -63,7 +69,8 @@ final class MemberStatusReport {
                         .set(Field.HEAP_LIMIT_BYTES, heapLimit);
             }
             if (ensemble != null) {
-                status.set(Field.DIGEST, digest(facts));
+                status.set(Field.DIGEST, digest(facts))
+                        .set(Field.UNCONFIRMED, facts.parts().repair().isUnconfirmed() ? true : null);
                 ensemble.describe(status);
             }
         }
@@ -92,7 +99,7 @@ final class MemberStatusReport {
 
     private static @Nullable String digest(PipelineFacts facts) {
         DigestComparison comparison = facts.digestLog().comparison();
-        if (!facts.options().digest()) {
+        if (!facts.options().digest() || !facts.dataState().isTrusted()) {
             return null;
         }
         // The leader's digest is the reference, so the leader always reports ok. If the leader itself has diverged, all

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.inspection;
 
+import io.zookit.integrity.DataState;
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.monitoring.Metrics;
 import io.zookit.monitoring.Statistics;
@@ -67,6 +68,10 @@ public record PipelineFacts(
 
     ServerRole role() {
         return server.role();
+    }
+
+    DataState dataState() {
+        return parts.repair().state().whileServing(serves());
     }
 
     Statistics statistics() {

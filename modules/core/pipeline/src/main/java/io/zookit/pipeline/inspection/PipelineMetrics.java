@@ -1,5 +1,7 @@
 package io.zookit.pipeline.inspection;
 
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.DataState;
 import io.zookit.monitoring.QuotaMetrics;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.Summary;
@@ -54,6 +56,12 @@ public final class PipelineMetrics {
         measurements.put("uptime", facts.parts().clock().monotonicMillis() - beganMillis);
         measurements.put(
                 "digest_mismatches_count", facts.digestLog().comparison().mismatches());
+        DataRepair repair = facts.parts().repair();
+        measurements.put("data_untrusted", facts.dataState().isTrusted() ? 0 : 1);
+        measurements.put("data_at_risk", facts.dataState() == DataState.AT_RISK ? 1 : 0);
+        measurements.put("data_check_count", repair.checkCount());
+        measurements.put("data_damage_count", repair.damageCount());
+        measurements.put("data_repair_count", repair.repairCount());
         measurements.put(
                 "bytes_received_count",
                 facts.bytesReceived() - facts.statistics().bytesBeforeReset());

@@ -82,7 +82,7 @@ public final class StateReloader {
         Recovery.Recovered recovered = recovery.get();
         state.replace(recovered.tree(), recovered.sessions());
         state.history(recovered.history());
-        apply.digests().comparison().restart(recovered.inStep());
+        apply.digests().comparison().restart(recovered.inStep(), recovered.mismatchZxid());
         configNode.stateReplaced();
         proposals.restart(recovered.lastZxid());
         commit.restart(recovered.lastZxid());

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.setup;
 
+import io.zookit.integrity.DataRepair;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.snapshot.RecoveryProgress;
@@ -24,6 +25,7 @@ import java.util.random.RandomGenerator;
  * @param transport accepts client connections; not shared, and its lifecycle is managed by the pipeline's creator
  * @param consensus decides which transactions are committed
  * @param storage the storage, already open
+ * @param repair the owner of that storage
  * @param expiry detects sessions that have timed out
  * @param schemes the authentication schemes, in the order in which they are consulted
  * @param grants the plugins that grant additional identities
@@ -42,6 +44,7 @@ public record PipelineParts(
         Transport transport,
         Consensus consensus,
         Storage storage,
+        DataRepair repair,
         SessionExpiry expiry,
         List<AuthScheme> schemes,
         List<IdentityGrant> grants,

@@ -12,8 +12,9 @@ import io.zookit.wire.LoggedTxn;
  */
 public final class DigestComparison {
     private boolean inStep;
-    private boolean differs;
+
     private long mismatches;
+    private long mismatchZxid;
 
     /**
      * Creates a comparison.
@@ -25,22 +26,29 @@ public final class DigestComparison {
     }
 
     /** Compares the digests after a transaction, and returns whether the tree diverged with this transaction. */
-    public boolean diverges(LoggedTxn.Digest recorded, long digest) {
+    public boolean diverges(long zxid, LoggedTxn.Digest recorded, long digest) {
         if (recorded.version() != LoggedTxn.Digest.CURRENT_VERSION) {
             return false;
         }
         boolean same = recorded.value() == digest;
         boolean apart = inStep && !same;
         inStep = same;
-        differs = !same;
+        if (same || mismatchZxid == 0) {
+            mismatchZxid = same ? 0 : zxid;
+        }
         mismatches += apart ? 1 : 0;
         return apart;
     }
 
-    /** Restarts the comparison after the tree has been replaced. */
-    public void restart(boolean exact) {
+    /**
+     * Restarts the comparison after the tree has been replaced.
+     *
+     * @param recoveredMismatchZxid the zxid since which the new tree has differed from the digests in its log, or 0
+     */
+    public void restart(boolean exact, long recoveredMismatchZxid) {
         inStep = exact;
-        differs = false;
+        mismatchZxid = recoveredMismatchZxid;
+        mismatches += mismatchZxid == 0 ? 0 : 1;
     }
 
     /**
@@ -48,7 +56,12 @@ public final class DigestComparison {
      * start, which {@link #diverges} does not report.
      */
     public boolean differs() {
-        return differs;
+        return mismatchZxid != 0;
+    }
+
+    /** Returns the zxid since which the digests have differed, or 0. */
+    public long mismatchZxid() {
+        return mismatchZxid;
     }
 
     /** Returns whether the tree matches the recorded one, as far as the digests show. */

@@ -28,6 +28,7 @@ public final class DigestLog {
     private final ArrayDeque<DigestAt> entries = new ArrayDeque<>();
 
     private final DigestComparison comparison;
+    private final DigestSamples samples = new DigestSamples();
     private LongConsumer differenceListener = difference -> {};
     private long reportedDifference;
     private long reportedEpoch;
@@ -43,12 +44,21 @@ public final class DigestLog {
         this.comparison = new DigestComparison(exact);
     }
 
-    /** Returns whether the digest at this zxid belongs in the history. */
+    /** Returns whether the digest at this zxid must be passed to {@link #add}. */
     public boolean keeps(long zxid) {
-        return zxid % INTERVAL == 0 && enabled;
+        return zxid % DigestSamples.INTERVAL == 0 && enabled;
+    }
+
+    /** Returns the recent digests that members compare with one another. */
+    public DigestSamples samples() {
+        return samples;
     }
 
     public void add(long zxid, long digest) {
+        samples.add(zxid, digest);
+        if (zxid % INTERVAL != 0) {
+            return;
+        }
         if (entries.size() == ENTRIES_MAX) {
             entries.poll();
         }
@@ -84,12 +94,11 @@ public final class DigestLog {
         if (enabled && recorded.version() == LoggedTxn.Digest.CURRENT_VERSION) {
             report(zxid, digest - recorded.value());
         }
-        if (enabled && comparison.diverges(recorded, digest)) {
+        if (enabled && comparison.diverges(zxid, recorded, digest)) {
             LOG.error(
                     "Digest mismatch at zxid {}: local {}, leader {}. One of the two servers returns"
-                            + " incorrect data. Run the hash command on every server to find the one that diverged."
-                            + " Stop that server, back up and clear its data directories, and restart it to"
-                            + " resynchronize from the leader",
+                            + " incorrect data. If a quorum agrees on the digest, the other server repairs itself."
+                            + " Otherwise see \"Digest mismatch\" in the runbook",
                     Zxid.text(zxid),
                     Long.toUnsignedString(digest),
                     Long.toUnsignedString(recorded.value()));

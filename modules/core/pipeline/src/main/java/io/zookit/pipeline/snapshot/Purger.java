@@ -35,7 +35,7 @@ final class Purger {
     private final HistoryStart historyStart;
 
     private volatile boolean failing;
-    private volatile @Nullable StorageInventory inventory;
+
     private volatile Workers.@Nullable Worker worker;
     private volatile boolean suspended;
     private volatile boolean closed;
@@ -54,10 +54,7 @@ final class Purger {
 
     /** Starts the periodic work. */
     void start(Workers workers) {
-        inventory = storage.inventory().orElse(null);
-        if (inventory != null) {
-            worker = workers.begin("purge", this::work);
-        }
+        worker = workers.begin("purge", this::work);
     }
 
     private long work() {
@@ -119,20 +116,21 @@ final class Purger {
     }
 
     private void purge(boolean afterSnapshot) {
-        StorageInventory files = inventory;
         if (!policy.purges() || suspended) {
             return;
         }
-        if (files == null) {
-            purgeByCount();
-        } else {
+        // A repair may have replaced the storage, so the inventory is not kept.
+        StorageInventory files = storage.inventory().orElse(null);
+        if (files != null) {
             purgeByPlan(files, afterSnapshot);
+        } else if (afterSnapshot) {
+            purgeByCount();
         }
     }
 
     /** Reads the disk without the purge lock, because a role change waits for that lock. */
     private void reportHistoryStart() {
-        StorageInventory files = inventory;
+        StorageInventory files = storage.inventory().orElse(null);
         if (files != null) {
             synchronized (historyStart) {
                 statistics.historyStartMillis(historyStart.millis(files.logFiles()));

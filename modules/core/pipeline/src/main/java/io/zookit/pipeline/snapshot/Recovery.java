@@ -1,5 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.integrity.StateReader;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -8,7 +9,6 @@ import io.zookit.pipeline.state.MoveHistory;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
@@ -21,8 +21,6 @@ import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +40,7 @@ public final class Recovery {
     private final RecoveryProgress progress;
     private final ThreadFactory threads;
     private final DigestComparison digests = new DigestComparison(true);
-    private final List<SkippedSnapshot> skipped = new ArrayList<>();
+
     private long digestsCountFrom;
     private boolean fromBlocks;
 
@@ -75,6 +73,7 @@ public final class Recovery {
      * @param snapshotMillis the time taken to load the snapshot
      * @param tookMillis the total recovery time
      * @param inStep whether the tree matches the digests recorded in the storage
+     * @param mismatchZxid the zxid since which it has not matched them, or 0
      */
     public record Recovered(
             DataTree tree,
@@ -87,7 +86,8 @@ public final class Recovery {
             long replayedBytes,
             long snapshotMillis,
             long tookMillis,
-            boolean inStep) {
+            boolean inStep,
+            long mismatchZxid) {
         /** Returns a one-line summary for the server log. */
         public String text() {
             // Avoids String.format, whose first call loads locale data and takes a tenth of the startup time.
@@ -106,13 +106,15 @@ public final class Recovery {
     public Recovered recover(SnapshotPreloader preloader) {
         long began = clock.monotonicMillis();
         progress.begin(storage.log().lastZxid());
-        Base base = newestValidSnapshot(preloader.take());
-        if (base == null) {
-            base = new Base(new DataTree(treeOptions), new SessionTable<>(), 0);
-        }
+        StateReader reader = new StateReader(
+                storage,
+                failure ->
+                        LOG.warn("A snapshot is corrupt or unreadable, trying an older one: {}", failure.getMessage()));
+        SnapshotLoad preloaded = preloader.take();
+        Base base = reader.loadSnapshot(zxid -> base(zxid, preloaded))
+                .orElseGet(() -> new Base(new DataTree(treeOptions), new SessionTable<>(), 0));
         long snapshotMillis = clock.monotonicMillis() - began;
-        requireContinuation(base.zxid);
-        LogGrowthCounter replayed = replay(base);
+        LogGrowthCounter replayed = replay(reader, base);
         long lastZxid = base.tree.lastZxid();
         return new Recovered(
                 base.tree,
@@ -125,7 +127,8 @@ public final class Recovery {
                 replayed.bytes(),
                 snapshotMillis,
                 clock.monotonicMillis() - began,
-                digests.isInStep());
+                digests.isInStep(),
+                digests.mismatches() == 0 ? 0 : digests.mismatchZxid());
     }
 
     private record Base(DataTree tree, SessionTable<ClientConnection> sessions, long zxid, MoveHistory history) {
@@ -134,46 +137,13 @@ public final class Recovery {
         }
     }
 
-    /**
-     * A snapshot that was skipped in favor of an older one.
-     *
-     * @param unreadable the read error, such as a disk failure, or {@code null} if the content is corrupt
-     */
-    private record SkippedSnapshot(long zxid, @Nullable StorageException unreadable) {
-        /**
-         * Returns whether this snapshot shows that a transaction with its zxid existed. A zxid with counter 0 marks the
-         * start of an epoch and is not a transaction. However, an unreadable snapshot with such a zxid may have come
-         * from a leader and may be the only copy of the transactions of earlier epochs.
-         */
-        boolean isProof() {
-            return Zxid.counter(zxid) != 0 || unreadable != null;
-        }
-    }
-
-    private @Nullable Base newestValidSnapshot(@Nullable SnapshotLoad preloaded) {
-        for (long zxid : storage.snapshots().zxids()) {
-            progress.snapshot(zxid);
-            try {
-                SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid);
-                fromBlocks = load.fromBlocks();
-                digestsCountFrom = load.exactFrom();
-                digests.restart(load.isComparable());
-                return new Base(load.tree, load.sessions, zxid);
-            } catch (CorruptStorageException | BrokenSnapshotException | WireFormatException damaged) {
-                skipped.add(new SkippedSnapshot(zxid, null));
-                LOG.warn(
-                        "The snapshot of zxid {} is corrupt, trying an older one: {}",
-                        Zxid.text(zxid),
-                        damaged.getMessage());
-            } catch (StorageException unreadable) {
-                skipped.add(new SkippedSnapshot(zxid, unreadable));
-                LOG.warn(
-                        "The snapshot of zxid {} cannot be read, trying an older one: {}",
-                        Zxid.text(zxid),
-                        unreadable.getMessage());
-            }
-        }
-        return null;
+    private Base base(long zxid, @Nullable SnapshotLoad preloaded) {
+        progress.snapshot(zxid);
+        SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid);
+        fromBlocks = load.fromBlocks();
+        digestsCountFrom = load.exactFrom();
+        digests.restart(load.isComparable(), 0);
+        return new Base(load.tree, load.sessions, zxid);
     }
 
     private SnapshotLoad load(long zxid) {
@@ -181,76 +151,25 @@ public final class Recovery {
             storage.snapshots().read(zxid, load);
             load.finish();
             return load;
+        } catch (BrokenSnapshotException | WireFormatException malformed) {
+            throw new CorruptStorageException(
+                    "snapshot of " + Zxid.text(zxid) + ": " + malformed.getMessage(), malformed);
         }
     }
 
-    /** Verifies that the log continues where the snapshot ends or, without a snapshot, starts at the beginning. */
-    private void requireContinuation(long snapshotZxid) {
-        long first = storage.log().firstZxid();
-        boolean isBetween = skipped.stream().anyMatch(each -> each.zxid > snapshotZxid && each.zxid < first);
-        if (first != 0 && first > snapshotZxid && (isBetween || !Zxid.follows(first, snapshotZxid))) {
-            throw refusal("the log begins with " + Zxid.text(first)
-                    + ", but the newest valid snapshot ends with " + Zxid.text(snapshotZxid)
-                    + ": the transactions in between are missing. Restore the missing files, or move this directory away to"
-                    + " start empty");
-        }
-    }
-
-    /**
-     * Returns the exception for missing data. If a snapshot was unreadable, returns that error instead, because the
-     * data may be intact and need no restore.
-     */
-    private StorageException refusal(String missing) {
-        CorruptStorageException refusal = new CorruptStorageException(storage.location() + ": " + missing);
-        for (SkippedSnapshot each : skipped) {
-            if (each.unreadable != null) {
-                each.unreadable.addSuppressed(refusal);
-                return each.unreadable;
-            }
-        }
-        return refusal;
-    }
-
-    private LogGrowthCounter replay(Base base) {
+    private LogGrowthCounter replay(StateReader reader, Base base) {
         LogGrowthCounter replayed = new LogGrowthCounter(0, 0);
-        long previous = base.zxid;
-        try (LogReader reader = storage.log().read(base.zxid);
-                RecoveryApplier work = new RecoveryApplier(threads)) {
-            while (reader.next()) {
-                long zxid = reader.zxid();
-                if (!Zxid.follows(zxid, previous)) {
-                    throw new CorruptStorageException(storage.location() + ": the log goes from " + Zxid.text(previous)
-                            + " to " + Zxid.text(zxid) + "; transactions are missing");
-                }
-                ByteBuffer record = reader.record();
+        try (RecoveryApplier work = new RecoveryApplier(threads)) {
+            reader.replay((zxid, record) -> {
                 int bytes = record.remaining();
                 LoggedTxn logged = decode(zxid, record);
                 work.add(() -> replay(base, zxid, logged, bytes), 1, bytes);
                 replayed.add(bytes);
                 progress.transaction(zxid);
-                requireNothingBetween(previous, zxid);
-                previous = zxid;
-            }
+            });
             work.finish();
         }
-        requireNothingBetween(previous, Long.MAX_VALUE);
         return replayed;
-    }
-
-    /**
-     * Fails if the zxid of a skipped snapshot lies between two consecutive zxids of the log, which shows that the log
-     * lacks a transaction.
-     */
-    private void requireNothingBetween(long previous, long next) {
-        for (SkippedSnapshot each : skipped) {
-            if (each.zxid > previous && each.zxid < next && each.isProof()) {
-                throw refusal("the snapshot of " + Zxid.text(each.zxid)
-                        + " is corrupt, and the log after " + Zxid.text(previous)
-                        + " skips that transaction. Restore the snapshot; in an ensemble, move this directory away and restart"
-                        + " to resynchronize from the leader. If the leader has just sent this snapshot, move the"
-                        + " leadership to another member first");
-            }
-        }
     }
 
     private LoggedTxn decode(long zxid, ByteBuffer record) {
@@ -278,7 +197,7 @@ public final class Recovery {
         if (recorded != null
                 && treeOptions.digestEnabled()
                 && zxid >= digestsCountFrom
-                && digests.diverges(recorded, computed)) {
+                && digests.diverges(zxid, recorded, computed)) {
             LOG.error(
                     "digest mismatch after {}: logged {}, computed {}. The recovered data differs from the data at the time of that transaction",
                     Zxid.text(zxid),

@@ -15,9 +15,9 @@ class DigestComparisonTest {
     @Test
     void onlyTheFirstMismatchIsReported() {
         DigestComparison comparison = new DigestComparison(true);
-        assertFalse(comparison.diverges(recorded(1), 1));
-        assertTrue(comparison.diverges(recorded(2), 3));
-        assertFalse(comparison.diverges(recorded(4), 5));
+        assertFalse(comparison.diverges(1, recorded(1), 1));
+        assertTrue(comparison.diverges(1, recorded(2), 3));
+        assertFalse(comparison.diverges(1, recorded(4), 5));
         assertFalse(comparison.isInStep());
         assertEquals(1, comparison.mismatches());
     }
@@ -25,24 +25,24 @@ class DigestComparisonTest {
     @Test
     void possiblyDifferentTreeIsComparedOnlyAfterTheFirstMatchingDigest() {
         DigestComparison comparison = new DigestComparison(false);
-        assertFalse(comparison.diverges(recorded(1), 2));
-        assertFalse(comparison.diverges(recorded(3), 3));
-        assertTrue(comparison.diverges(recorded(4), 5));
+        assertFalse(comparison.diverges(1, recorded(1), 2));
+        assertFalse(comparison.diverges(1, recorded(3), 3));
+        assertTrue(comparison.diverges(1, recorded(4), 5));
     }
 
     @Test
     void anotherTreeBeginsAnew() {
         DigestComparison comparison = new DigestComparison(true);
-        assertTrue(comparison.diverges(recorded(1), 2));
-        comparison.restart(true);
-        assertTrue(comparison.diverges(recorded(3), 4));
+        assertTrue(comparison.diverges(1, recorded(1), 2));
+        comparison.restart(true, 0);
+        assertTrue(comparison.diverges(1, recorded(3), 4));
         assertEquals(2, comparison.mismatches());
     }
 
     @Test
     void digestsOfAnotherAlgorithmAreIgnored() {
         DigestComparison comparison = new DigestComparison(true);
-        assertFalse(comparison.diverges(new Digest(Digest.CURRENT_VERSION + 1, 1), 2));
+        assertFalse(comparison.diverges(1, new Digest(Digest.CURRENT_VERSION + 1, 1), 2));
         assertTrue(comparison.isInStep());
     }
 }

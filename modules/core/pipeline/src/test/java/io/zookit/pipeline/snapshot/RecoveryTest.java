@@ -20,6 +20,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.ValueStore;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import io.zookit.tree.Znode;
@@ -189,12 +190,14 @@ class RecoveryTest {
         });
         TransactionLog transactions = of(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "firstZxid" -> log.isEmpty() ? 0 : log.first();
+            case "precedingZxid" -> 0L;
             case "lastZxid" -> log.isEmpty() ? 0 : log.last();
             default -> new Reader(log.tailSet((Long) arguments[0], false));
         });
         return of(Storage.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "log" -> transactions;
             case "snapshots" -> snapshots;
+            case "values" -> of(ValueStore.class, (values, get, name) -> null);
             default -> "here";
         });
     }

@@ -14,8 +14,8 @@ import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
 
 /**
- * Decides whether this server may vote and be a candidate. It may not if it has lost data, if its storage is stalled,
- * or if it cannot receive. Kept across role changes.
+ * Decides whether this server may vote and be a candidate. It may not if it has lost data or cannot trust it, if its
+ * storage is stalled, or if it cannot receive. Kept across role changes.
  */
 public final class Eligibility {
     private final NodeClock clock;
@@ -60,7 +60,7 @@ public final class Eligibility {
         this.members = members;
         this.peers = peers;
         this.yields = stored.yields();
-        this.abstains = !stored.votes();
+        this.abstains = !stored.votes() || isDamaged();
         this.mayHelp = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
     }
 
@@ -69,6 +69,17 @@ public final class Eligibility {
         yields = false;
         abstains = false;
         storage.syncMark().remove();
+    }
+
+    /** Durably withdraws the right to vote, because this server cannot trust its data. */
+    public void distrustData() {
+        abstains = true;
+        storage.syncMark().make(Unsynced.DAMAGED);
+    }
+
+    /** Returns whether this server holds data that it cannot trust, and so may neither lead nor follow. */
+    public boolean isDamaged() {
+        return storage.syncMark().isDamaged();
     }
 
     /**
@@ -119,7 +130,7 @@ public final class Eligibility {
         boolean looking = vote.state() == PeerState.LOOKING;
         yields |= provesDataLoss(serverId, vote);
         boolean first = yields && !abstains;
-        if (yields && looking && !dataLossReported) {
+        if (yields && looking && !dataLossReported && !isDamaged()) {
             dataLossReported = true;
             effects.abstains(serverId);
         }

@@ -174,7 +174,10 @@ public final class Looking extends ActiveRole {
         initial = ownVote();
         designated = election.takeDesignated();
         Vote first = initial;
-        if (designated != Membership.NO_SERVER && members.isVoter(designated) && members.isVoter(members.self())) {
+        if (designated != Membership.NO_SERVER
+                && members.isVoter(designated)
+                && members.isVoter(members.self())
+                && !election.eligibility().isDamaged()) {
             first = new Vote(designated, initial.zxid(), initial.peerEpoch());
         }
         notifyPauseMillis = settings.timing().resendMin();
@@ -204,6 +207,12 @@ public final class Looking extends ActiveRole {
      */
     private Vote ownVote() {
         long id = members.self();
+        if (election.eligibility().isDamaged()) {
+            // Unlike an empty server, this one may hold the only copy of a transaction, so no empty server may vote in
+            // its place.
+            return new Vote(
+                    Membership.NO_SERVER, 0, Math.max(1, storage.epochs().accepted()));
+        }
         if (election.eligibility().isIncomplete()) {
             return Vote.NONE;
         }
@@ -330,7 +339,7 @@ public final class Looking extends ActiveRole {
      * history. While even one voter is missing, that voter may have a better history, and this server continues to
      * abstain.
      *
-     * @return whether this server has voted
+     * @return whether this server has voted or started its repair
      */
     private boolean helpIfAllResponded() {
         boolean hasVoted = hasEnded() || members.isVoter(election.vote().leader());
@@ -351,6 +360,11 @@ public final class Looking extends ActiveRole {
         }
         if (best == null || members.quorum().holds(ofRound::containsKey)) {
             return false;
+        }
+        if (election.eligibility().isDamaged()) {
+            // The others have every committed transaction only if each quorum includes one of them, as with two voters.
+            LongPredicate lacksData = id -> !ofRound.containsKey(id);
+            return !members.activeQuorum().holds(lacksData) && members.proposed() == null && repair();
         }
         election.eligibility().help(best.leader());
         propose(best);
@@ -404,7 +418,7 @@ public final class Looking extends ActiveRole {
      * epoch that started without those transactions was formed by servers that had lost their data.
      */
     private boolean beats(Vote vote, Vote other) {
-        if (!election.eligibility().mayLeadWith(vote.zxid())) {
+        if (election.eligibility().isDamaged() || !election.eligibility().mayLeadWith(vote.zxid())) {
             return false;
         }
         if (knownOnly && isKnown(vote) != isKnown(other)) {
@@ -576,7 +590,23 @@ public final class Looking extends ActiveRole {
         return ofLeader != null && ofLeader.state() == PeerState.LEADING;
     }
 
+    /** Sets damaged data aside, if the driver allows that. Otherwise the responses to the next notification cause a retry. */
+    private boolean repair() {
+        boolean allowed = storage.maySetAside();
+        if (allowed) {
+            transitions.setDataAside();
+        }
+        return allowed;
+    }
+
     private void decide(Vote vote, long round) {
+        if (election.eligibility().isDamaged()) {
+            // This server supports no candidate, so a quorum of the others has reported this leader.
+            if (vote.leader() != members.self()) {
+                repair();
+            }
+            return;
+        }
         election.round(round);
         election.vote(vote);
         transitions.elected(vote.leader());

@@ -25,6 +25,9 @@ public interface Transitions {
     /** Ends the role, discards a history without client writes in favor of another server's, and looks for a leader. */
     void discardHistory(long serverId);
 
+    /** Sets damaged data aside, and looks for a leader as a server that has lost its data. */
+    void setDataAside();
+
     /** Passes the vote that has ended a role to the next role, because the sender would not resend it soon. */
     void redeliver(long serverId, ElectionNotification vote);
 }

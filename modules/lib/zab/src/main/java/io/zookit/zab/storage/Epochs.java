@@ -71,4 +71,10 @@ public final class Epochs {
         durableAccepted = Math.max(durableAccepted, acceptedEpoch);
         durableCurrent = Math.max(durableCurrent, currentEpoch);
     }
+
+    /** Forgets the current epoch, which implied a history that this server no longer has. */
+    void dataSetAside() {
+        current = 0;
+        durableCurrent = 0;
+    }
 }

@@ -161,11 +161,11 @@ public final class LocalLog {
     /**
      * Removes the whole history, snapshots included. The storage reports completion as it does for a truncation to 0.
      */
-    void discard() {
+    void discard(Runnable removal) {
         Check.state(!isBusy(), "the log is discarded while it is being truncated or replaced");
         work = Work.TRUNCATING;
         origin = HistoryOrigin.UNKNOWN;
-        effects.discardHistory();
+        removal.run();
     }
 
     public void truncated(long zxid) {

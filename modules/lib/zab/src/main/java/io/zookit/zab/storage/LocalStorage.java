@@ -7,6 +7,7 @@ import io.zookit.zab.driver.ZabSettings;
 /** This server's durable state, how much of it the disk has confirmed, and how much of the log is committed. */
 public final class LocalStorage {
     private final ZabEffects effects;
+    private final StorageEffects disk;
     private final LocalLog log;
     private final Epochs epochs;
     private final SyncMark syncMark;
@@ -18,6 +19,7 @@ public final class LocalStorage {
     public LocalStorage(
             ZabSettings settings, NodeClock clock, ZabEffects effects, StorageEffects disk, StoredState stored) {
         this.effects = effects;
+        this.disk = disk;
         this.log = new LocalLog(settings.limits(), stored.history(), stored.origin(), stored.firstWriteZxid(), disk);
         this.epochs = new Epochs(stored, disk);
         this.syncMark = new SyncMark(stored, disk);
@@ -76,9 +78,25 @@ public final class LocalStorage {
 
     /** Discards the whole history. The epochs are kept. */
     public void discard() {
+        clear(disk::discardHistory);
+    }
+
+    /** Returns whether {@link #setAside} is possible now. */
+    public boolean maySetAside() {
+        return !log.isBusy() && epochs.areDurable() && syncMark.isDurable() && disk.maySetDataAside();
+    }
+
+    /** Replaces damaged data with the state of a server that has lost its data. The accepted epoch is kept. */
+    public void setAside() {
+        clear(disk::setDataAside);
+        epochs.dataSetAside();
+        syncMark.dataSetAside();
+    }
+
+    private void clear(Runnable removal) {
         committedZxid = 0;
         wantsSnapshot = false;
         floor.reset();
-        log.discard();
+        log.discard(removal);
     }
 }

@@ -44,6 +44,19 @@ public interface StorageEffects {
         truncate(0);
     }
 
+    /** Returns whether the driver allows {@link #setDataAside} now. If not, the node asks again later. */
+    default boolean maySetDataAside() {
+        return false;
+    }
+
+    /**
+     * Atomically replaces the stored state with an empty history, current epoch 0 and the mark {@link Unsynced#YES}. The
+     * accepted epoch and the membership are kept. {@code ZabNode.truncated} follows with 0.
+     */
+    default void setDataAside() {
+        throw new IllegalStateException("this driver cannot set its data aside");
+    }
+
     /**
      * Removes the truncated transactions from the replica, if necessary by rebuilding its state. {@code ZabNode.stateReloaded}
      * follows.

@@ -5,9 +5,11 @@ import io.zookit.model.Check;
 /**
  * A durable marker which records that this server has not yet been fully synchronized by a leader. The marker is saved
  * before synchronization stores any data, and removed when synchronization completes. Without it, a server that
- * restarts during synchronization could not tell that its data is incomplete. The marker has two values:
+ * restarts during synchronization could not tell that its data is incomplete. The marker has three values:
  *
  * <ul>
+ *   <li>{@link Unsynced#DAMAGED}: like {@code YES}, but the server still holds data that it cannot trust. It sets that data
+ *       aside before it follows a leader.
  *   <li>{@link Unsynced#YES}: the server may have lost transactions that it once acknowledged, so its vote is
  *       unreliable. The server is treated as down until it receives UPTODATE from a leader that a quorum has accepted.
  *   <li>{@link Unsynced#PART}: the server has lost nothing, but started with an empty log and has received only part of
@@ -86,5 +88,15 @@ public final class SyncMark {
     /** Returns whether the current marker would survive a crash. */
     public boolean isDurable() {
         return open == 0;
+    }
+
+    public boolean isDamaged() {
+        return made == Unsynced.DAMAGED;
+    }
+
+    /** Records the marker that {@link StorageEffects#setDataAside} stores. */
+    void dataSetAside() {
+        made = Unsynced.YES;
+        overruled = false;
     }
 }

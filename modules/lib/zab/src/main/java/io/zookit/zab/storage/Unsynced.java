@@ -16,5 +16,10 @@ public enum Unsynced {
      * The server started empty, may have lost data, and has not been fully synchronized since. It abstains from
      * elections unless an operator has confirmed that nothing was lost.
      */
-    YES
+    YES,
+    /**
+     * The server cannot trust its data, which is corrupt or has diverged. It abstains and follows no leader, whatever an
+     * operator has confirmed. Setting the data aside turns this value into {@link #YES}.
+     */
+    DAMAGED
 }

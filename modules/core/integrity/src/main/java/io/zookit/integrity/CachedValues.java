@@ -1,0 +1,92 @@
+package io.zookit.integrity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.zookit.spi.storage.ValueStore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a running server's values in memory too, so that it does not depend on their files and can rewrite a damaged one.
+ * Writes the membership twice. Thread-safe, also for several writers.
+ */
+final class CachedValues implements ValueStore {
+    private final ValueStore stored;
+    private final Map<String, byte[]> cache = new ConcurrentSkipListMap<>();
+
+    /** Fair, so that background writes cannot keep an election from saving its epoch. */
+    private final Lock writing = new ReentrantLock(true);
+
+    /** The values that were corrupt at startup, and that the server does not need. They count as absent. */
+    private final Set<String> ignored;
+
+    CachedValues(ValueStore stored, Set<String> ignored) {
+        this.stored = stored;
+        this.ignored = ignored;
+    }
+
+    @Override
+    public byte @Nullable [] get(String name) {
+        byte[] value = ignored.contains(name) ? cache.get(name) : cache.computeIfAbsent(name, stored::get);
+        return value == null ? null : value.clone();
+    }
+
+    String text(String name) {
+        byte[] value = get(name);
+        return value == null ? "" : new String(value, UTF_8).strip();
+    }
+
+    /** Returns a value that has been read or written before, or an empty string. Never waits for the disk. */
+    String cachedText(String name) {
+        return cache.containsKey(name) ? text(name) : "";
+    }
+
+    /** Returns whether the member has no sync mark. */
+    boolean isSynced() {
+        String mark = cachedText(StoredValues.UNSYNCED);
+        return mark.isEmpty() || mark.equals(StoredValues.SYNCED);
+    }
+
+    /** Sets a value in memory. {@link #rewriteDamaged} stores it. */
+    void assume(String name, String text) {
+        cache.put(name, text.getBytes(UTF_8));
+    }
+
+    @Override
+    public void put(String name, byte[] value) {
+        writing.lock();
+        try {
+            stored.put(name, value);
+            cache.put(name, value.clone());
+            if (name.equals(StoredValues.MEMBERSHIP)) {
+                put(StoredValues.MEMBERSHIP_COPY, value);
+            }
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Writes each value again whose stored form is missing, corrupt or outdated, and returns their names. */
+    List<String> rewriteDamaged() {
+        List<String> rewritten = new ArrayList<>();
+        writing.lock();
+        try {
+            cache.forEach((name, value) -> {
+                if (!Arrays.equals(value, StoredValues.ifIntact(stored, name))) {
+                    stored.put(name, value);
+                    rewritten.add(name);
+                }
+            });
+        } finally {
+            writing.unlock();
+        }
+        return rewritten;
+    }
+}

@@ -1,0 +1,52 @@
+package io.zookit.integrity;
+
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+
+/**
+ * A finding of the {@link IntegrityCheck}.
+ *
+ * @param description names the file or value, and the problem
+ */
+public record Damage(Cost cost, String description) {
+    /** What the damage costs, in ascending order. */
+    public enum Cost {
+        /** Other files hold the same information. */
+        NONE,
+        /** The current state is complete, but some earlier states cannot be read. */
+        HISTORY,
+        /** The server has lost something that it may have acknowledged. */
+        STATE
+    }
+
+    /** Returns whether a failure shows damage, including a bad sector, rather than an error in the configuration. */
+    public static boolean isShownBy(StorageException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            // Java exposes EIO only as text.
+            if (cause instanceof IOException
+                    && String.valueOf(cause.getMessage()).contains("Input/output error")) {
+                return true;
+            }
+        }
+        return failure instanceof CorruptStorageException;
+    }
+
+    /** Returns the damage that a failure shows, or rethrows the failure if it shows none. */
+    public static Damage of(Cost cost, StorageException failure) {
+        if (!isShownBy(failure)) {
+            throw failure;
+        }
+        return new Damage(cost, String.valueOf(failure.getMessage()));
+    }
+
+    /** Returns the description and the cost, as sentences without the final period. */
+    public String text() {
+        return description
+                + switch (cost) {
+                    case NONE -> ". No data is lost";
+                    case HISTORY -> ". The current data is complete, but the history has a gap";
+                    case STATE -> ". This server lacks data that it may have acknowledged";
+                };
+    }
+}

@@ -1,0 +1,78 @@
+package io.zookit.integrity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.zookit.spi.storage.ValueStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What is known to have been in the log. It is stored outside the log, so that it reveals a log file that was shortened,
+ * deleted or replaced by an older copy. The stored form is one line of hexadecimal numbers: the format version, then the
+ * components in order.
+ *
+ * @param lastZxid a lower bound for the end of the history, or 0
+ * @param acceptedEpoch the accepted epoch when {@code lastZxid} was recorded
+ * @param unconfirmed whether the data was copied from one member and has not been compared with that of the others
+ * @param epochEnds the last zxid of recent epochs, oldest first. Zxids alone do not show that the end of an epoch is missing
+ */
+record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, List<Long> epochEnds) {
+    static final DurablePosition UNKNOWN = new DurablePosition(0, 0, false, List.of());
+
+    private static final int HEX = 16;
+    private static final long VERSION = 1;
+    private static final int FIXED_FIELDS = 4;
+    private static final int EPOCHS_MAX = 64;
+
+    /** Returns {@link #UNKNOWN} for any text that is not in this format version. */
+    static DurablePosition parse(String text) {
+        if (!text.matches("1( [0-9a-f]{1,16}){3,100}")) {
+            return UNKNOWN;
+        }
+        List<Long> numbers = Stream.of(text.split(" ", -1))
+                .map(number -> Long.parseUnsignedLong(number, HEX))
+                .toList();
+        return new DurablePosition(
+                numbers.get(1), numbers.get(2), numbers.get(3) != 0, numbers.subList(FIXED_FIELDS, numbers.size()));
+    }
+
+    static DurablePosition read(ValueStore values) {
+        byte[] stored = StoredValues.ifIntact(values, StoredValues.POSITION);
+        return stored == null ? UNKNOWN : parse(new String(stored, UTF_8));
+    }
+
+    String text() {
+        return Stream.concat(Stream.of(VERSION, lastZxid, acceptedEpoch, unconfirmed ? 1L : 0L), epochEnds.stream())
+                .map(Long::toHexString)
+                .collect(Collectors.joining(" "));
+    }
+
+    DurablePosition withEnd(long zxid, long epoch) {
+        return new DurablePosition(zxid, epoch, unconfirmed, epochEnds);
+    }
+
+    DurablePosition withUnconfirmed(boolean value) {
+        return new DurablePosition(lastZxid, acceptedEpoch, value, epochEnds);
+    }
+
+    DurablePosition withEpochEnd(long zxid) {
+        List<Long> ends =
+                new ArrayList<>(epochEnds.subList(Math.max(0, epochEnds.size() + 1 - EPOCHS_MAX), epochEnds.size()));
+        ends.add(zxid);
+        return new DurablePosition(lastZxid, acceptedEpoch, unconfirmed, List.copyOf(ends));
+    }
+
+    boolean exceeds(long zxid) {
+        return lastZxid > zxid || epochEnds.stream().anyMatch(end -> end > zxid);
+    }
+
+    DurablePosition upTo(long zxid) {
+        return new DurablePosition(
+                Math.min(lastZxid, zxid),
+                acceptedEpoch,
+                unconfirmed,
+                epochEnds.stream().filter(end -> end <= zxid).toList());
+    }
+}

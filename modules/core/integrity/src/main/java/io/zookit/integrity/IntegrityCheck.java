@@ -1,0 +1,113 @@
+package io.zookit.integrity;
+
+import io.zookit.integrity.Damage.Cost;
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks stored data, and classifies damage by its cost. It changes nothing. Each method throws a {@link StorageException}
+ * if the data cannot be read for a reason other than damage, such as a wrong key or missing permissions.
+ */
+public final class IntegrityCheck {
+    private final Storage storage;
+    private final IntegrityOptions options;
+
+    /** @param storage open, except for {@link #open}  */
+    public IntegrityCheck(Storage storage, IntegrityOptions options) {
+        this.storage = storage;
+        this.options = options;
+    }
+
+    /** Opens the storage, and returns the damage that prevents that. */
+    public Optional<Damage> open() {
+        try {
+            storage.open();
+            return Optional.empty();
+        } catch (StorageException failure) {
+            return Optional.of(Damage.of(Cost.STATE, failure));
+        }
+    }
+
+    /** Checks the small values, and compares the end of the history with what was durable. Reads no snapshot or log. */
+    public List<Damage> values() {
+        return values(new StoredValues(storage.values(), storage.location()));
+    }
+
+    /** Like {@link #values()}. Beside a running server, read the values before opening the storage, because its log grows. */
+    public List<Damage> values(StoredValues values) {
+        List<Damage> found = new ArrayList<>();
+        values.problems().forEach((name, problem) -> found.add(new Damage(costOfValue(name, values), problem)));
+        long accepted = values.epoch(StoredValues.ACCEPTED_EPOCH);
+        long required = Math.max(
+                values.epoch(StoredValues.CURRENT_EPOCH), values.position().acceptedEpoch());
+        if (options.isMember() && accepted < required && !values.problems().containsKey(StoredValues.ACCEPTED_EPOCH)) {
+            found.add(lostState(
+                    "the value acceptedEpoch is missing or outdated: epoch " + required + " had been accepted"));
+        }
+        if (options.isMember() && values.hasDiverged()) {
+            found.add(lostState("the data has diverged from that of a quorum"));
+        }
+        if (options.forceSync()) {
+            endsBefore(values.durableZxid()).ifPresent(found::add);
+        }
+        return found;
+    }
+
+    private Cost costOfValue(String name, StoredValues values) {
+        boolean needed =
+                switch (name) {
+                    case StoredValues.ACCEPTED_EPOCH,
+                            StoredValues.CURRENT_EPOCH,
+                            StoredValues.COMMITTED,
+                            StoredValues.UNSYNCED -> options.isMember();
+                    case StoredValues.MEMBERSHIP ->
+                        options.isMember() && values.membership().isEmpty();
+                    case StoredValues.SESSION_SECRET -> !options.isMember();
+                    default -> false;
+                };
+        return needed ? Cost.STATE : Cost.NONE;
+    }
+
+    Optional<Damage> endsBefore(long durableZxid) {
+        long end = lastZxid(storage);
+        return end >= durableZxid
+                ? Optional.empty()
+                : Optional.of(lostState("the data ends with " + Zxid.text(end) + ", but " + Zxid.text(durableZxid)
+                        + " was durable: a log file or snapshot is missing, shortened or outdated"));
+    }
+
+    static long lastZxid(Storage storage) {
+        List<Long> snapshots = storage.snapshots().zxids();
+        return Math.max(storage.log().lastZxid(), snapshots.isEmpty() ? 0 : snapshots.get(0));
+    }
+
+    private Damage lostState(String problem) {
+        return new Damage(Cost.STATE, storage.location() + ": " + problem);
+    }
+
+    /**
+     * Reads the snapshot and the log that a restart needs, without building a tree.
+     *
+     * @param progress runs for each znode, block and transaction, and may throw an exception to abort the check
+     */
+    public List<Damage> state(Runnable progress) {
+        List<Damage> skipped = new ArrayList<>();
+        StateReader reader = new StateReader(
+                storage, failure -> skipped.add(new Damage(Cost.NONE, String.valueOf(failure.getMessage()))));
+        try {
+            var unused = reader.loadSnapshot(zxid -> {
+                storage.snapshots().read(zxid, SnapshotSink.discarding(progress));
+                return zxid;
+            });
+            reader.replay((zxid, record) -> progress.run());
+            return skipped;
+        } catch (StorageException failure) {
+            return List.of(Damage.of(Cost.STATE, failure));
+        }
+    }
+}

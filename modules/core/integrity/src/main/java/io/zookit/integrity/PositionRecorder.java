@@ -1,0 +1,65 @@
+package io.zookit.integrity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Maintains the {@link DurablePosition} of one open storage. Thread-safe. Only the synchronized methods wait for the disk. */
+final class PositionRecorder {
+    private final CachedValues values;
+    private final AtomicReference<DurablePosition> current;
+    private DurablePosition saved;
+    private boolean closed;
+
+    PositionRecorder(CachedValues values) {
+        this.values = values;
+        this.saved = DurablePosition.read(values);
+        this.current = new AtomicReference<>(saved);
+    }
+
+    private DurablePosition current() {
+        return Objects.requireNonNull(current.get());
+    }
+
+    /** Records the zxid before the first transaction of an epoch. It is committed, or that epoch would have none. */
+    void epochEnded(long zxid) {
+        current.updateAndGet(position -> position.withEpochEnd(zxid));
+    }
+
+    boolean isUnconfirmed() {
+        return current().unconfirmed();
+    }
+
+    void unconfirmed(boolean unconfirmed) {
+        current.updateAndGet(position -> position.withUnconfirmed(unconfirmed));
+    }
+
+    /** Records the durable end of the history. No truncation may be in progress. */
+    void reached(long zxid) {
+        String epoch = values.text(StoredValues.ACCEPTED_EPOCH);
+        current.updateAndGet(position -> position.withEnd(zxid, epoch.isEmpty() ? 0 : Long.parseLong(epoch)));
+    }
+
+    /** Durably forgets the transactions after a zxid. Call this before they are removed from the log. */
+    synchronized void lowerTo(long zxid) {
+        current.updateAndGet(position -> position.upTo(zxid));
+        if (saved.exceeds(zxid)) {
+            save();
+        }
+    }
+
+    /** Writes the position if it has changed. */
+    synchronized void save() {
+        DurablePosition position = current();
+        if (!closed && !position.text().equals(saved.text())) {
+            values.put(StoredValues.POSITION, position.text().getBytes(UTF_8));
+            saved = position;
+        }
+    }
+
+    /** Waits for a running save, and prevents later ones. */
+    synchronized void close() {
+        closed = true;
+    }
+}

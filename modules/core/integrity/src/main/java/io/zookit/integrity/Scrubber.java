@@ -1,0 +1,134 @@
+package io.zookit.integrity;
+
+import io.zookit.model.Zxid;
+import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The background check of a running server. It reads the files that a restart needs. If one is damaged or missing, the
+ * server writes a new snapshot from memory, so that a restart no longer needs that file. Not thread-safe.
+ */
+public final class Scrubber {
+    private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
+
+    /** A busy server appends to the damaged file until a new one is ready, so one snapshot may not be enough. */
+    private static final int SNAPSHOTS_MAX = 3;
+
+    private static final int READS_MAX = 5;
+
+    private final DataRepair repair;
+    private final Storage storage;
+    private final LongSupplier takeSnapshot;
+    private final Runnable checkAborted;
+
+    /**
+     * @param takeSnapshot writes a new snapshot and returns its zxid, or throws a {@link ServerBusyException}
+     * @param checkAborted runs for each record, and may throw an exception to abort the check
+     */
+    public Scrubber(DataRepair repair, LongSupplier takeSnapshot, Runnable checkAborted) {
+        this.repair = repair;
+        this.storage = repair.storage();
+        this.takeSnapshot = takeSnapshot;
+        this.checkAborted = checkAborted;
+    }
+
+    /**
+     * Checks the files once, and replaces damaged ones.
+     *
+     * @param throttle runs for each record until damage is suspected, in place of {@code checkAborted}
+     * @return false if damage remains although new snapshots were written
+     */
+    public boolean run(Runnable throttle) {
+        try {
+            List<String> rewritten = repair.rewriteValues();
+            if (!rewritten.isEmpty()) {
+                repair.damageFound();
+                LOG.warn(
+                        "Rewrote the damaged or missing values {} in {}. Check the disk",
+                        rewritten,
+                        storage.location());
+            }
+            Optional<Damage> damage = read(throttle).isEmpty() ? Optional.empty() : confirm();
+            repair.atRisk(damage.isPresent());
+            boolean intact = damage.isEmpty() || replace(damage.get());
+            repair.checked();
+            return intact;
+        } catch (StorageException | ServerBusyException failure) {
+            repair.atRisk(true);
+            LOG.error(
+                    "Cannot check or replace the files in {}: {}. Do not restart this server; the check is retried",
+                    storage.location(),
+                    failure.getMessage());
+            return true;
+        }
+    }
+
+    private boolean replace(Damage damage) {
+        repair.damageFound();
+        LOG.warn("A file that a restart needs is damaged: {}. Writing a new snapshot", damage.description());
+        for (int attempt = 0; attempt < SNAPSHOTS_MAX; attempt++) {
+            long zxid = takeSnapshot.getAsLong();
+            Optional<Damage> left = confirm();
+            if (left.isPresent()
+                    && SnapshotStore.verify(storage.snapshots(), zxid, checkAborted)
+                            .isEmpty()) {
+                repair.log().leaveCurrentFile(zxid);
+                left = confirm();
+            }
+            if (left.isEmpty()) {
+                repair.atRisk(false);
+                LOG.warn(
+                        "The snapshot of zxid {} replaces the damaged file, and no data is lost. Check the disk",
+                        Zxid.text(zxid));
+                return true;
+            }
+        }
+        LOG.error(
+                "The files in {} are still damaged after {} snapshots. Back up the data before you restart this server",
+                storage.location(),
+                SNAPSHOTS_MAX);
+        return false;
+    }
+
+    /** Returns damage only if no purge or truncation during the read can explain it. */
+    private Optional<Damage> confirm() {
+        for (int attempt = 0; attempt < READS_MAX; attempt++) {
+            List<Object> before = fileSet();
+            Optional<Damage> damage = read(checkAborted);
+            if (damage.isEmpty() || before.equals(fileSet())) {
+                return damage;
+            }
+        }
+        throw new CancellationException("the files keep changing");
+    }
+
+    private List<Object> fileSet() {
+        return List.of(
+                repair.log().truncations(),
+                storage.log().firstZxid(),
+                storage.snapshots().zxids());
+    }
+
+    private Optional<Damage> read(Runnable progress) {
+        long durableZxid = storage.log().lastZxid() == 0
+                ? repair.log().baseZxid()
+                : storage.log().lastZxid();
+        try (Storage view = storage.readOnlyView().orElse(null)) {
+            IntegrityCheck check = new IntegrityCheck(view == null ? storage : view, repair.options());
+            Optional<Damage> unopened = view == null ? Optional.empty() : check.open();
+            return unopened.or(() -> check.endsBefore(durableZxid))
+                    .or(() -> check.state(progress).stream().findFirst());
+        } catch (StorageException unreadable) {
+            // A restart would fail too, for example because a file's permissions have changed.
+            return Optional.of(new Damage(Damage.Cost.STATE, String.valueOf(unreadable.getMessage())));
+        }
+    }
+}

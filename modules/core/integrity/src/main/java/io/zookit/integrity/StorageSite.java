@@ -1,0 +1,34 @@
+package io.zookit.integrity;
+
+import io.zookit.spi.storage.Storage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The place where a member's storage keeps its files. Methods throw {@link StorageException} if the disk fails. */
+public interface StorageSite {
+    /** Creates another unopened storage for this place. */
+    Storage newStorage();
+
+    /** Returns whether the data has been set aside too often recently. */
+    boolean isAtRepairLimit();
+
+    /** Returns why the data cannot be set aside or a new copy would not fit, as a phrase without paths. */
+    Optional<String> obstacle();
+
+    /**
+     * Moves the files of the closed storage out of the way, and deletes nothing. After a crash, either nothing has changed,
+     * or {@link #resumeSetAside} returns the values.
+     *
+     * @param keptValues the values that the new storage starts with
+     * @return where the files are now
+     */
+    List<Path> setAside(Map<String, byte[]> keptValues);
+
+    /** Completes the moves of an interrupted {@link #setAside}, if there is one, and returns its values. */
+    Optional<Map<String, byte[]>> resumeSetAside();
+
+    /** Records durably that the new storage has the kept values. */
+    void finishSetAside();
+}

@@ -1,0 +1,143 @@
+package io.zookit.integrity;
+
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.TransactionLog;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * The log of whichever storage is active. Reports epoch changes and truncations to the {@link PositionRecorder}. The methods
+ * that write are synchronized, so that the background check can {@linkplain #leaveCurrentFile leave a damaged file}.
+ */
+final class TrackedLog implements TransactionLog {
+    private static final long NOTHING_APPENDED = -1;
+
+    private final Supplier<ActiveData> data;
+    private final AtomicLong truncations = new AtomicLong();
+    private long appendedZxid = NOTHING_APPENDED;
+    private volatile long baseZxid;
+
+    TrackedLog(Supplier<ActiveData> data) {
+        this.data = data;
+    }
+
+    private TransactionLog log() {
+        return data.get().storage().log();
+    }
+
+    @Override
+    public synchronized void append(long zxid, byte[] record) {
+        appending(zxid);
+        log().append(zxid, record);
+    }
+
+    @Override
+    public synchronized void append(long zxid, byte[] bytes, int offset, int length) {
+        appending(zxid);
+        log().append(zxid, bytes, offset, length);
+    }
+
+    private void appending(long zxid) {
+        if (Zxid.counter(zxid) == 1) {
+            long logged = Math.max(appendedZxid, log().lastZxid());
+            long previous = logged == 0 ? IntegrityCheck.lastZxid(data.get().storage()) : logged;
+            if (previous != 0) {
+                data.get().position().epochEnded(previous);
+            } else if (Zxid.epoch(zxid) != 0 && !data.get().values().isSynced()) {
+                // The leader is sending its whole log instead of a snapshot.
+                data.get().position().unconfirmed(true);
+            }
+        }
+        appendedZxid = zxid;
+    }
+
+    @Override
+    public synchronized void truncateAfter(long zxid) {
+        shorten(zxid, () -> log().truncateAfter(zxid));
+    }
+
+    @Override
+    public synchronized void retire(long committedZxid, long snapshotZxid) {
+        data.get().position().unconfirmed(snapshotZxid != 0);
+        shorten(snapshotZxid, () -> log().retire(committedZxid, snapshotZxid));
+    }
+
+    private void shorten(long keptZxid, Runnable removal) {
+        data.get().position().lowerTo(keptZxid);
+        removal.run();
+        restarted();
+    }
+
+    /** Records that the log was truncated or replaced. */
+    synchronized void restarted() {
+        appendedZxid = NOTHING_APPENDED;
+        baseZxid = IntegrityCheck.lastZxid(data.get().storage());
+        truncations.incrementAndGet();
+    }
+
+    /** Returns the end of the history when the log was last opened or shortened. An empty log does not show it. */
+    long baseZxid() {
+        return baseZxid;
+    }
+
+    /** Returns a number that changes with each truncation or replacement. */
+    long truncations() {
+        return truncations.get();
+    }
+
+    /**
+     * Stops using the current file. A new file starts only with the next transaction, so the log of an idle server is
+     * retired instead.
+     *
+     * @param snapshotZxid the zxid of a snapshot that has just been verified
+     */
+    synchronized void leaveCurrentFile(long snapshotZxid) {
+        if (log().lastZxid() == snapshotZxid && appendedZxid <= snapshotZxid) {
+            log().retire(snapshotZxid, snapshotZxid);
+            restarted();
+        } else {
+            log().roll();
+        }
+    }
+
+    @Override
+    public synchronized void sync() {
+        log().sync();
+    }
+
+    @Override
+    public synchronized void roll() {
+        log().roll();
+    }
+
+    @Override
+    public long firstZxid() {
+        return log().firstZxid();
+    }
+
+    @Override
+    public long lastZxid() {
+        return log().lastZxid();
+    }
+
+    @Override
+    public long precedingZxid() {
+        return log().precedingZxid();
+    }
+
+    @Override
+    public long unbrokenFrom() {
+        return log().unbrokenFrom();
+    }
+
+    @Override
+    public LogReader read(long afterZxid) {
+        return log().read(afterZxid);
+    }
+
+    @Override
+    public void purgeBefore(long zxid) {
+        log().purgeBefore(zxid);
+    }
+}

@@ -1,0 +1,64 @@
+package io.zookit.integrity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.ValueStore;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DurablePositionTest {
+    private final ValueStore stored = new EmptyStorage("here", Map.of());
+
+    private void put(String name, String text) {
+        stored.put(name, text.getBytes(UTF_8));
+    }
+
+    private long durableZxid() {
+        return new StoredValues(stored, "here").durableZxid();
+    }
+
+    @Test
+    void format1IsRead() {
+        assertEquals(
+                new DurablePosition(Zxid.of(3, 10), 4, true, List.of(Zxid.of(1, 2))),
+                DurablePosition.parse("1 30000000a 4 1 100000002"));
+        assertEquals(DurablePosition.UNKNOWN, DurablePosition.parse("2 30000000a 4 1"));
+    }
+
+    @Test
+    void thousandsOfEpochsKeepTheNewestEnds() {
+        DurablePosition position = DurablePosition.UNKNOWN;
+        for (int epoch = 1; epoch <= 5_000; epoch++) {
+            position = position.withEpochEnd(Zxid.of(epoch, 7));
+        }
+
+        assertEquals(position, DurablePosition.parse(position.text()));
+        assertEquals(Zxid.of(5_000, 7), position.epochEnds().get(63));
+    }
+
+    @Test
+    void truncationLowersTheStoredPosition() {
+        PositionRecorder recorder = new PositionRecorder(new CachedValues(stored, Set.of()));
+        recorder.reached(9);
+        recorder.save();
+        assertEquals(9, durableZxid());
+
+        recorder.lowerTo(6);
+        assertEquals(6, durableZxid());
+    }
+
+    @Test
+    void onlyTheCommitFloorAppliesAfterAnEarlierBuildHasAcceptedAnEpoch() {
+        put(StoredValues.POSITION, "1 100000009 1 0");
+        put(StoredValues.COMMITTED, "100000005 0");
+        put(StoredValues.ACCEPTED_EPOCH, "1");
+        assertEquals(Zxid.of(1, 9), durableZxid());
+
+        put(StoredValues.ACCEPTED_EPOCH, "2");
+        assertEquals(Zxid.of(1, 5), durableZxid());
+    }
+}

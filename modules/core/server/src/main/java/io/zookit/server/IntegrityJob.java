@@ -1,0 +1,128 @@
+package io.zookit.server;
+
+import io.zookit.config.Config;
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.DataState;
+import io.zookit.integrity.Scrubber;
+import io.zookit.pipeline.Pipeline;
+import io.zookit.pipeline.schedule.Workers;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.Role;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records the durable position of the log, and runs the {@link Scrubber} slowly enough that clients do not notice it. */
+final class IntegrityJob implements Workers.Job {
+    private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
+
+    private static final String INTERVAL_KEY = "repair.checkIntervalSeconds";
+
+    /** Each save costs two fsyncs. */
+    private static final long SAVE_MILLIS = 2_000;
+
+    private static final long SLICE_MILLIS = 5;
+    private static final long PAUSE_MILLIS = 45;
+
+    /** Unless the interval is configured, it is at least this multiple of the time that a check takes with its pauses. */
+    private static final int IDLE_FACTOR = 100;
+
+    /** Snapshots that do not help must not fill the disk, so the interval doubles after each such attempt, this many times. */
+    private static final int DOUBLINGS_MAX = 10;
+
+    private final DataRepair repair;
+    private final Pipeline pipeline;
+    private final ServerClock clock;
+    private final Scrubber scrubber;
+    private final long intervalMillis;
+    private final boolean adaptive;
+
+    private volatile Workers.@Nullable Worker worker;
+    private volatile boolean stopped;
+    private long nextSaveMillis;
+    private long nextCheckMillis;
+    private long sliceEndMillis;
+    private int failures;
+
+    IntegrityJob(Config config, DataRepair repair, Pipeline pipeline, ServerClock clock) {
+        this.repair = repair;
+        this.pipeline = pipeline;
+        this.clock = clock;
+        this.scrubber = new Scrubber(repair, pipeline::rewriteSnapshot, this::checkAborted);
+        this.intervalMillis = TimeUnit.SECONDS.toMillis(config.number(INTERVAL_KEY));
+        this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
+        this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
+        this.nextCheckMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
+    }
+
+    void start(Workers workers) {
+        worker = workers.begin("integrity", this);
+    }
+
+    /** Aborts the check, and records the final position. Call after the pipeline is closed. */
+    void stop() {
+        stopped = true;
+        Workers.Worker current = worker;
+        if (current != null) {
+            current.wake();
+            current.join();
+            repair.savePosition(true);
+        }
+    }
+
+    @Override
+    public long work() {
+        saveIfDue();
+        if (clock.monotonicMillis() >= nextCheckMillis) {
+            check();
+        }
+        return stopped
+                ? Workers.OVER
+                : Math.max(1, Math.min(nextSaveMillis, nextCheckMillis) - clock.monotonicMillis());
+    }
+
+    private void saveIfDue() {
+        if (clock.monotonicMillis() >= nextSaveMillis) {
+            repair.savePosition(pipeline.isStandalone());
+            nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
+        }
+    }
+
+    private void check() {
+        long beganMillis = clock.monotonicMillis();
+        sliceEndMillis = beganMillis + SLICE_MILLIS;
+        long restMillis = intervalMillis;
+        try {
+            checkAborted();
+            failures = scrubber.run(this::throttle) ? 0 : Math.min(failures + 1, DOUBLINGS_MAX);
+            restMillis <<= failures;
+            if (adaptive && repair.state() == DataState.OK) {
+                restMillis = Math.max(restMillis, IDLE_FACTOR * (clock.monotonicMillis() - beganMillis));
+            }
+        } catch (CancellationException aborted) {
+            LOG.debug("The check of the stored files is postponed: {}", aborted.getMessage());
+        } catch (RuntimeException failure) {
+            LOG.warn("The check of the stored files failed; retrying in {} ms", restMillis, failure);
+        }
+        nextCheckMillis = clock.monotonicMillis() + restMillis;
+    }
+
+    private void throttle() {
+        checkAborted();
+        if (clock.monotonicMillis() >= sliceEndMillis) {
+            saveIfDue();
+            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+            sliceEndMillis = clock.monotonicMillis() + SLICE_MILLIS;
+        }
+    }
+
+    /** A member without a leader takes no snapshots, and its synchronization may replace the files. */
+    private void checkAborted() {
+        if (stopped || pipeline.role() == Role.LOOKING) {
+            throw new CancellationException("the server is not serving");
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.zookit.server.repair;
+
+import io.zookit.config.Config;
+import io.zookit.config.Mode;
+import io.zookit.config.ValueText;
+import io.zookit.integrity.IntegrityOptions;
+import io.zookit.kernel.StorageComparison;
+
+/** Reads the {@link IntegrityOptions} from a configuration. */
+public final class IntegritySettings {
+    private IntegritySettings() {}
+
+    /** Returns the options for a server with the standard consensus of its mode. */
+    public static IntegrityOptions of(Config config) {
+        return of(config, config.mode() == Mode.QUORUM);
+    }
+
+    /** @param repairable whether the server is an ensemble member whose consensus can repair it */
+    public static IntegrityOptions of(Config config, boolean repairable) {
+        String storage = StorageComparison.storage(config);
+        boolean forceSync = config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + ".forceSync")
+                .or(() -> config.entry("forceSync"))
+                .flatMap(entry -> ValueText.flag(config.meaning(entry)))
+                .orElse(true);
+        return new IntegrityOptions(
+                repairable ? config.ensemble().members().size() : 0, forceSync, config.flag("repair.auto"));
+    }
+}

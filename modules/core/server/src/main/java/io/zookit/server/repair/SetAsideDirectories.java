@@ -1,0 +1,120 @@
+package io.zookit.server.repair;
+
+import io.zookit.config.Config;
+import io.zookit.kernel.StorageComparison;
+import io.zookit.kernel.StorageOwnership;
+import io.zookit.kernel.StoredData;
+import io.zookit.spi.storage.DirectorySync;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Moves the files of all storages into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
+ * there, and they stay on their volume, which may be mounted at the data directory.
+ */
+public final class SetAsideDirectories {
+    private static final String PREFIX = "data.until-";
+
+    private final Config config;
+
+    public SetAsideDirectories(Config config) {
+        this.config = config;
+    }
+
+    /** Returns the text that is appended to the name of a file that is set aside. */
+    public static String suffix(long nowMillis) {
+        return ".until-"
+                + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT)
+                        .withZone(ZoneOffset.UTC)
+                        .format(Instant.ofEpochMilli(nowMillis));
+    }
+
+    private List<Path> directories() {
+        return Stream.of(config.dataDir(), config.dataLogDir()).distinct().toList();
+    }
+
+    /** Returns a name for the subdirectory that is not in use. */
+    public String newName(long nowMillis) {
+        String name = "data" + suffix(nowMillis);
+        for (int number = 2;
+                Files.exists(config.dataDir().resolve(name))
+                        || Files.exists(config.dataLogDir().resolve(name));
+                number++) {
+            name = "data" + suffix(nowMillis) + "-" + number;
+        }
+        return name;
+    }
+
+    static boolean isName(String name) {
+        return name.matches(Pattern.quote(PREFIX) + "[0-9-]+");
+    }
+
+    /** Returns how many subdirectories are named after a time in a range. */
+    long countBetween(long fromMillis, long toMillis) throws IOException {
+        String from = "data" + suffix(fromMillis);
+        String to = "data" + suffix(toMillis);
+        try (Stream<Path> entries = Files.list(config.dataDir())) {
+            return entries.map(entry -> String.valueOf(entry.getFileName()))
+                    .filter(name -> isName(name) && name.compareTo(from) >= 0 && name.compareTo(to) <= 0)
+                    .count();
+        }
+    }
+
+    /** Returns the existing files and directories of the configured storage. */
+    List<Path> ownPaths() throws IOException {
+        return StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(StorageComparison.storage(config));
+    }
+
+    /** Returns what has to be moved. An empty storage would refuse to start beside the data of another one. */
+    Set<Path> paths() throws IOException {
+        Set<Path> paths = new TreeSet<>(ownPaths());
+        StorageOwnership ownership = StorageOwnership.read(config.dataDir(), config.dataLogDir());
+        for (String storage : ownership.storages()) {
+            paths.addAll(ownership.paths(storage));
+        }
+        for (Path directory : directories()) {
+            StoredData.in(directory).forEach(data -> paths.add(data.folder()));
+        }
+        paths.removeIf(path -> directories().contains(path) || isName(String.valueOf(path.getFileName())));
+        return paths;
+    }
+
+    /**
+     * Durably moves the files. A call with the same name completes an interrupted one.
+     *
+     * @param moved receives the old and the new path of each move
+     */
+    public void moveInto(String name, BiConsumer<Path, Path> moved) throws IOException {
+        for (Path path : paths()) {
+            Path subdirectory = Files.createDirectories(path.resolveSibling(name));
+            Path target = subdirectory.resolve(path.getFileName());
+            // If the target exists, the path already belongs to the new storage.
+            if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
+                moved.accept(path, target);
+                force(subdirectory);
+            }
+        }
+        for (Path directory : directories()) {
+            force(directory);
+        }
+    }
+
+    /** Syncs a directory. If the volume cannot, the storage warns when it syncs its own. */
+    static void force(Path directory) throws IOException {
+        DirectorySync.force(directory, unsupported -> {});
+    }
+}

@@ -1,0 +1,199 @@
+package io.zookit.damage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.ToolRun;
+import io.zookit.client.Client;
+import io.zookit.kernel.StorageOwnership;
+import io.zookit.server.DataDirectoryException;
+import io.zookit.spi.storage.CorruptStorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Crosses every kind of file with every kind of damage. No client may miss an acknowledged znode. */
+@Tag("slow")
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class DamageSweepTest {
+    private static final int RUNS = 4;
+
+    /** The cells mostly wait for timers and fsyncs, so several run at once. */
+    private static final int THREADS = 6;
+
+    @TempDir
+    Path directory;
+
+    private final Znodes znodes = new Znodes();
+    private final List<DirectoryImage> earlier = new ArrayList<>();
+
+    /** Writes the data of one run of a server. The newest snapshot is followed by several epochs and log files. */
+    private void fill(int run, Server server) throws IOException {
+        znodes.write(server, 40);
+        if (run < 2) {
+            server.takeSnapshot();
+        }
+        earlier.add(server.image());
+        znodes.write(server, 4);
+    }
+
+    private DirectoryImage killedStandalone(Layout layout) throws IOException {
+        try (Server server = new Server(directory.resolve("origin"), layout)) {
+            for (int run = 0; run < RUNS; run++) {
+                server.stop();
+                fill(run, server.start());
+            }
+            return server.crashImage();
+        }
+    }
+
+    private void sweep(DirectoryImage image, int threads, ThrowingConsumer<Cell> check) {
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        try {
+            List<CompletableFuture<Void>> results = Cell.allOf(image, earlier).stream()
+                    .map(cell -> CompletableFuture.runAsync(
+                            () -> assertDoesNotThrow(() -> checkCell(cell, check), cell::toString), pool))
+                    .toList();
+            assertAll(results.stream().map(result -> result::join));
+        } finally {
+            pool.shutdown();
+        }
+    }
+
+    private static void checkCell(Cell cell, ThrowingConsumer<Cell> check) throws Throwable {
+        try {
+            check.accept(cell);
+        } catch (DataDirectoryException refusal) {
+            // The owner of the directory is a part of the configuration, which an operator may edit.
+            assertEquals(StorageOwnership.FILE, cell.file(), refusal::getMessage);
+            assertTrue(refusal.getMessage().contains(StorageOwnership.FILE), refusal::getMessage);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void standaloneServerServesEverythingOrNamesTheDamage(Layout layout) throws IOException {
+        DirectoryImage killed = killedStandalone(layout);
+        sweep(killed, THREADS, cell -> {
+            try (Server server = new Server(Files.createTempDirectory(directory, "cell"), layout)) {
+                killed.restore(server.dataDir);
+                cell.apply(server);
+                ToolRun verify = server.tool("verify");
+                ToolRun checkConfig = server.tool("check-config", "--skip-data-size");
+                try {
+                    znodes.assertComplete(server.start());
+                    assertTrue(verify.output().contains("state: valid"), verify::output);
+                    checkConfig.expect(0, "a server would start");
+                } catch (CorruptStorageException refusal) {
+                    assertFalse(cell.harmless(), refusal::getMessage);
+                    assertTrue(refusal.getMessage().contains(server.dataDir.toString()), refusal::getMessage);
+                    verify.expect(1, "zkTool.sh salvage");
+                    checkConfig.expect(2, "zkTool.sh salvage");
+                    assertThrows(CorruptStorageException.class, server::start);
+                    assertSalvagesAPrefix(server);
+                }
+            }
+        });
+    }
+
+    private static void assertSalvagesAPrefix(Server server) {
+        server.tool("salvage", "--yes").expect(0, "The old data is kept");
+        try (Client client = server.start().connect()) {
+            int count = client.blocking().get("/").stat().numChildren() - 1;
+            assertTrue(count >= 84, "the snapshot has 84 znodes");
+            for (int number = 0; number < count; number++) {
+                assertEquals(
+                        Znodes.value(number),
+                        new String(client.blocking().get("/n" + number).bytes(), UTF_8));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void runningServerReplacesADamagedFile(Layout layout) throws IOException {
+        DirectoryImage killed = killedStandalone(layout);
+        sweep(killed, 2 * THREADS, cell -> {
+            try (Server server = new Server(Files.createTempDirectory(directory, "cell"), layout)) {
+                killed.restore(server.dataDir);
+                server.set("repair.checkIntervalSeconds", 1).start();
+                cell.apply(server);
+                Server.await(
+                        "a complete check",
+                        () -> !server.hasMetric("data_check_count", 0) && !server.hasMetric("data_check_count", 1));
+                assertTrue(server.hasMetric("data_at_risk", 0));
+                Znodes written = znodes.copy();
+                written.write(server, 2);
+                server.stop();
+                written.assertComplete(server.start());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void memberRepairsItselfAndNeverHelpsALaggingOne(Layout layout) throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
+            Server damaged = ensemble.server(1);
+            Server lagging = ensemble.server(2);
+            Server intact = ensemble.server(3);
+            for (int run = 0; run < RUNS; run++) {
+                ensemble.stop();
+                ensemble.start(1, 3);
+                if (run < RUNS - 1) {
+                    ensemble.start(2);
+                }
+                fill(run, damaged);
+            }
+            DirectoryImage killed = damaged.crashImage();
+            ensemble.stop();
+            DirectoryImage stopped = damaged.image();
+            DirectoryImage behind = lagging.image();
+            DirectoryImage complete = intact.image();
+
+            ensemble.start(2, 3);
+            sweep(stopped, 1, cell -> {
+                try (damaged) {
+                    stopped.restore(damaged.dataDir);
+                    cell.apply(damaged);
+                    znodes.assertComplete(damaged.start());
+                    assertTrue(!cell.harmless() || damaged.setAside().isEmpty());
+                }
+            });
+
+            ensemble.stop();
+            sweep(killed, 1, cell -> {
+                try (ensemble) {
+                    killed.restore(damaged.dataDir);
+                    behind.restore(lagging.dataDir);
+                    complete.restore(intact.dataDir);
+                    cell.apply(damaged);
+                    lagging.start();
+                    if (damaged.start().command("memb").contains("integrity=damaged")) {
+                        assertFalse(cell.harmless());
+                        intact.start();
+                    }
+                    znodes.assertComplete(lagging);
+                    znodes.assertComplete(damaged);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.zookit.damage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.ToolRun;
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
+import io.zookit.spi.consensus.Role;
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Server 3 has a wrong value in files with valid checksums. It wins an election among equal logs. */
+class DivergenceTest {
+    @TempDir
+    Path directory;
+
+    private final Znodes znodes = new Znodes();
+    private Ensemble ensemble;
+    private Server wrong;
+
+    @BeforeEach
+    void fill() throws IOException {
+        ensemble = new Ensemble(directory, Layout.RECORDS, 3);
+        wrong = ensemble.server(3);
+        ensemble.start(1, 2, 3);
+        znodes.write(wrong, 10);
+        for (int id = 1; id <= 3; id++) {
+            Server server = ensemble.server(id);
+            Server.await("a confirmed copy", () -> !server.command("memb").contains("unconfirmed"));
+        }
+        wrong.takeSnapshot();
+        ensemble.stop();
+    }
+
+    @AfterEach
+    void stop() {
+        ensemble.stop();
+    }
+
+    /** Changes a transaction, so that recovery finds a digest mismatch. */
+    private void alterLog() {
+        try (Storage storage = wrong.storage()) {
+            storage.open();
+            Map<Long, String> records = new TreeMap<>();
+            try (LogReader reader = storage.log().read(0)) {
+                while (reader.next()) {
+                    records.put(
+                            reader.zxid(),
+                            StandardCharsets.ISO_8859_1.decode(reader.record()).toString());
+                }
+            }
+            storage.snapshots().deleteAfter(0);
+            storage.log().truncateAfter(0);
+            records.forEach((zxid, record) -> storage.log()
+                    .append(zxid, record.replace("value 5", "wrong 5").getBytes(StandardCharsets.ISO_8859_1)));
+            storage.log().sync();
+        }
+    }
+
+    /** Changes the snapshot, which leaves no trace on the server itself. */
+    private void alterSnapshot() {
+        try (Storage storage = wrong.storage()) {
+            storage.open();
+            long zxid = storage.snapshots().zxids().get(0);
+            try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
+                storage.snapshots().read(zxid, new SnapshotSink() {
+                    @Override
+                    public void session(long id, int timeoutMillis) {
+                        writer.session(id, timeoutMillis);
+                    }
+
+                    @Override
+                    public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
+                        writer.node(path, path.equals("/n5") ? ByteBuffer.allocate(1) : data, acl, stat);
+                    }
+
+                    @Override
+                    public void end(@Nullable Long digest) {
+                        writer.end(null);
+                    }
+                });
+            }
+        }
+    }
+
+    private void assertOnlyTheWrongServerIsRepaired() throws IOException {
+        Server.await("the repair", () -> wrong.hasMetric("data_repair_count", 1));
+        for (int id = 1; id <= 3; id++) {
+            znodes.assertComplete(ensemble.server(id));
+            assertEquals(id == 3 ? 1 : 0, ensemble.server(id).setAside().size());
+        }
+    }
+
+    @Test
+    void mismatchFromRecoveryIsDecidedWithoutAWrite() throws IOException {
+        alterLog();
+        wrong.tool("verify").expect(1, "does not match the last digest");
+        ensemble.start(1, 2);
+        wrong.start();
+        assertOnlyTheWrongServerIsRepaired();
+    }
+
+    @Test
+    void wrongLeaderIsOutvotedOnceAQuorumAgrees() throws IOException {
+        alterSnapshot();
+        ensemble.start(3, 1);
+        assertEquals(Role.LEADING, wrong.role());
+        znodes.write(ensemble.server(1), 3);
+        ensemble.server(1).awaitStatus("digest=mismatch");
+        znodes.write(wrong, 3);
+        ensemble.server(2).start();
+        assertOnlyTheWrongServerIsRepaired();
+    }
+
+    @Test
+    void leaderWithAMismatchHandsOverWhileNoQuorumAgrees() throws IOException {
+        alterLog();
+        wrong.start();
+        ensemble.server(1).start().awaitStatus("role=leader");
+        znodes.write(ensemble.server(1), 3);
+        wrong.awaitStatus("digest=mismatch");
+        assertEquals(List.of(), wrong.setAside());
+        ensemble.start(2);
+        assertOnlyTheWrongServerIsRepaired();
+    }
+
+    @Test
+    void copyOfTheWrongLeaderDoesNotOutvoteTheLastGoodCopy() throws IOException {
+        alterSnapshot();
+        Server good = ensemble.server(1);
+        Server copy = ensemble.server(2);
+        Files.move(copy.dataDir.resolve("mapdb-1"), directory.resolve("lost"));
+        ensemble.start(3, 1);
+        for (int start = 0; start < 2; start++) {
+            copy.stop();
+            znodes.write(copy.start(), 20);
+            good.awaitStatus("digest=mismatch");
+            ToolRun.of("status", ensemble.addresses()).expect(1, "it is unknown which copy is correct");
+            znodes.assertComplete(good);
+        }
+        good.stop();
+        good.tool("resync", ensemble.addresses()).expect(1, "this may be the last good copy");
+        assertEquals(List.of(), good.setAside());
+    }
+
+    @Test
+    void divergedStateSurvivesARestart() throws IOException {
+        alterLog();
+        ensemble.start(1, 2);
+        wrong.set("repair.auto", false).start().awaitStatus("integrity=diverged");
+        ensemble.stop();
+        assertTrue(wrong.set("repair.auto", true).start().command("memb").contains("integrity=diverged"));
+        ensemble.start(1, 2);
+        assertOnlyTheWrongServerIsRepaired();
+    }
+}

@@ -1,0 +1,19 @@
+package io.zookit.damage;
+
+/** The storages, of which two keep their log in a directory of its own. */
+enum Layout {
+    RECORDS("mapdb", "records", ""),
+    BLOCKS("mapdb", "blocks", "txn"),
+    FILES("files", "records", "txn"),
+    ENCRYPTED("encrypted+mapdb", "records", "");
+
+    final String storage;
+    final String format;
+    final String logDirectory;
+
+    Layout(String storage, String format, String logDirectory) {
+        this.storage = storage;
+        this.format = format;
+        this.logDirectory = logDirectory;
+    }
+}

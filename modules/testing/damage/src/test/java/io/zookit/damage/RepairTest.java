@@ -1,0 +1,232 @@
+package io.zookit.damage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.ToolRun;
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.StoredValues;
+import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.Role;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a member repairs itself, when it waits, and what it keeps. */
+class RepairTest {
+    @TempDir
+    Path directory;
+
+    private final Znodes znodes = new Znodes();
+
+    private Ensemble filled(Layout layout, int size) throws IOException {
+        Ensemble ensemble = new Ensemble(directory, layout, size);
+        ensemble.start(IntStream.rangeClosed(1, size).toArray());
+        znodes.write(ensemble.server(1), 10);
+        ensemble.stop();
+        return ensemble;
+    }
+
+    private static String damage(Server server) throws IOException {
+        String log = server.image().newest("log");
+        FileDamage.FLIP_AT_START.apply(server.dataDir.resolve(log), new byte[0]);
+        return log;
+    }
+
+    @Test
+    void memberKeepsItsFilesUntilTheOthersHaveALeader() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1).set("readonlymode.enabled", true);
+            String log = damage(member);
+            byte[] damaged = Files.readAllBytes(member.dataDir.resolve(log));
+            Files.createFile(member.dataDir.resolve("initialize"));
+            member.tool("check-config").expect(0, "it sets its data aside");
+            member.tool("salvage", "--yes").expect(1, "member of an ensemble");
+            member.start();
+            ensemble.server(2).start();
+            assertTrue(ToolRun.of("status", ensemble.addresses()).output().contains("Server 1 has damaged data"));
+            assertEquals(List.of(), member.setAside());
+
+            ensemble.start(3);
+            znodes.assertComplete(member);
+            assertTrue(member.hasMetric("data_repair_count", 1) && member.hasMetric("data_untrusted", 0));
+            assertArrayEquals(
+                    damaged, Files.readAllBytes(member.setAside().get(0).resolve(log)));
+        }
+    }
+
+    @Test
+    void restoredFileEndsTheWait() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1);
+            damage(member);
+            member.start().awaitStatus("integrity=damaged");
+            member.stop();
+            // The second flip restores the bit.
+            damage(member);
+            ensemble.start(1, 2);
+            znodes.assertComplete(member);
+            assertEquals(List.of(), member.setAside());
+        }
+    }
+
+    @Test
+    void oneOfTwoVotersIsRepairedBecauseTheOtherHasEveryCommit() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 2)) {
+            damage(ensemble.server(1));
+            ensemble.start(1, 2);
+            znodes.assertComplete(ensemble.server(1));
+        }
+    }
+
+    @Test
+    void onlyVoterDoesNotStartUntilTheLossIsAccepted() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 1)) {
+            Server member = ensemble.server(1);
+            damage(member);
+            assertTrue(assertThrows(CorruptStorageException.class, member::start)
+                    .getMessage()
+                    .contains("force-quorum"));
+            member.tool("force-quorum", "--yes").expect(0, "is damaged");
+            member.start().awaitServing();
+        }
+    }
+
+    @Test
+    void repairsStopAtTheLimitUntilOldDataIsRemoved() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1).set("repair.maxPerDay", 1);
+            damage(member);
+            ensemble.start(1, 2, 3);
+            znodes.write(member, 10);
+            member.stop();
+            damage(member);
+            member.start().awaitStatus("repair_obstacle=repair.maxPerDay");
+            Files.move(member.setAside().get(0), directory.resolve("kept"));
+            znodes.assertComplete(member);
+        }
+    }
+
+    @Test
+    void resyncKeepsAMembershipThatTheConfigurationLacks() throws IOException {
+        try (Ensemble ensemble = filled(Layout.ENCRYPTED, 3)) {
+            Server member = ensemble.server(1)
+                    .set("server.2", null)
+                    .set("server.3", null)
+                    .set("repair.auto", false);
+            damage(member);
+            ensemble.start(2, 3);
+            member.start().awaitStatus("repair_obstacle=repair.auto");
+            member.tool("resync", ensemble.addresses()).expect(3, member.dataDir.toString());
+            member.stop();
+            member.tool("resync", ensemble.addresses()).expect(0, "The old data is kept");
+            znodes.assertComplete(member.start());
+            assertEquals(Role.FOLLOWING, member.role());
+        }
+    }
+
+    @Test
+    void secondCopyReplacesADeletedMembership() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1).set("server.2", null).set("server.3", null);
+            Files.delete(member.dataDir.resolve("mapdb-1/value.membership"));
+            ensemble.start(2, 3);
+            assertEquals(Role.FOLLOWING, member.start().awaitServing().role());
+        }
+    }
+
+    @Test
+    void repairThatIsInterruptedBetweenTwoVolumesIsResumed() throws IOException {
+        try (Ensemble ensemble = filled(Layout.BLOCKS, 3)) {
+            Server member = ensemble.server(1).set("server.2", null).set("server.3", null);
+            long epoch = new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch();
+            DirectorySite crashing = new DirectorySite(member.config(), ServerClock.system(), () -> {
+                throw new CancellationException();
+            });
+            try (DataRepair repair =
+                    new DataRepair(member.storage(), crashing, IntegritySettings.of(member.config()))) {
+                repair.open();
+                assertThrows(CancellationException.class, repair::setAside);
+            }
+            Path logs = member.dataDir.resolve("txn");
+            Files.move(
+                    logs.resolve(member.setAside().get(0).getFileName()).resolve("mapdb-1"), logs.resolve("mapdb-1"));
+
+            member.start().awaitStatus("integrity=copying");
+            assertEquals(epoch, new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch());
+            ensemble.start(2, 3);
+            znodes.assertComplete(member);
+            assertEquals(1, member.setAside().size());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wrongKeyStopsTheStartup(boolean alsoDamaged) throws IOException {
+        try (Ensemble ensemble = filled(Layout.ENCRYPTED, 3)) {
+            Server member = ensemble.server(1);
+            if (alsoDamaged) {
+                damage(member);
+            }
+            Files.writeString(
+                    member.dataDir.resolveSibling("keys"),
+                    Base64.getEncoder().encodeToString("k".repeat(32).getBytes(UTF_8)));
+            assertTrue(assertThrows(StorageException.class, member::start)
+                    .getMessage()
+                    .contains("Add the missing key"));
+        }
+    }
+
+    @Test
+    void logThatIsNotSyncedMayLoseItsEnd() throws IOException {
+        try (Server server = new Server(directory, Layout.FILES)) {
+            znodes.write(server.set("forceSync", "no").start(), 10);
+            server.stop();
+            znodes.copy().write(server.start(), 10);
+            server.stop();
+            Files.delete(server.dataDir.resolve(server.image().newest("log")));
+            znodes.assertComplete(server.start());
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource
+    void busyLeaderReplacesItsDamagedLog(Layout layout) throws IOException {
+        try (Ensemble ensemble = filled(layout, 2)) {
+            List<Server> members = List.of(ensemble.server(1), ensemble.server(2));
+            members.forEach(
+                    member -> member.set("repair.checkIntervalSeconds", 1).set("preAllocSize", 4_096));
+            ensemble.start(1, 2);
+            Server leader = members.get(members.get(0).role() == Role.LEADING ? 0 : 1);
+            znodes.write(leader, 50);
+            Files.delete(leader.dataDir.resolve(leader.image().newest("log")));
+            Server.await("a new snapshot", () -> {
+                znodes.write(leader, 5);
+                return !leader.hasMetric("data_damage_count", 0) && leader.hasMetric("data_at_risk", 0);
+            });
+            assertTrue(members.stream().anyMatch(member -> member.hasMetric("data_damage_count", 0)));
+            ensemble.stop();
+            ensemble.start(1, 2);
+            znodes.assertComplete(leader);
+            assertEquals(List.of(), leader.setAside());
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.zookit.damage;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.ToolRun;
+import io.zookit.client.Client;
+import io.zookit.client.ClientOptions;
+import io.zookit.config.Config;
+import io.zookit.integrity.StoredValues;
+import io.zookit.kernel.PluginSource;
+import io.zookit.kernel.Plugins;
+import io.zookit.kernel.Surroundings;
+import io.zookit.server.ZookitServer;
+import io.zookit.spi.consensus.Role;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.ValueStore;
+import io.zookit.status.FourLetterClient;
+import io.zookit.status.MemberStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A server in this JVM, with its configuration file and data. It can be started repeatedly. */
+final class Server implements AutoCloseable {
+    /** The ports are below the ephemeral range, so that nothing else takes them while a server is down. */
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(new Random().nextInt(5_000, 9_000));
+
+    final Path dataDir;
+    final int port = freePort();
+    private final Path configFile;
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private @Nullable ZookitServer running;
+
+    Server(Path directory, Layout layout) throws IOException {
+        dataDir = Files.createDirectories(directory.resolve("data"));
+        configFile = directory.resolve("zoo.cfg");
+        set("dataDir", dataDir)
+                .set("dataLogDir", dataDir.resolve(layout.logDirectory))
+                .set("clientPort", port)
+                .set("clientPortAddress", "127.0.0.1")
+                .set("plugin.transport", "selector")
+                .set("plugin.storage", layout.storage)
+                .set("storage.mapdb.snapshotFormat", layout.format)
+                .set("preAllocSize", 32)
+                .set(
+                        "storage.encrypted.keyFile",
+                        Files.writeString(
+                                directory.resolve("keys"), Base64.getEncoder().encodeToString(new byte[32])))
+                .set("4lw.commands.whitelist", "*")
+                .set("tickTime", 2_000);
+    }
+
+    static int freePort() {
+        while (true) {
+            try (ServerSocket probe =
+                    new ServerSocket(NEXT_PORT.incrementAndGet(), 1, InetAddress.getLoopbackAddress())) {
+                return probe.getLocalPort();
+            } catch (BindException inUse) { // The next port is tried.
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+    }
+
+    /** Sets a key for the next start, or removes it if the value is null. */
+    Server set(String key, @Nullable Object value) {
+        settings.compute(key, (name, old) -> value == null ? null : value.toString());
+        return this;
+    }
+
+    /** Writes the file for a tool. The server does not get it, and so cannot save its membership there. */
+    private Path configFile() {
+        try {
+            return Files.write(
+                    configFile,
+                    settings.entrySet().stream().map(Object::toString).toList());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    Config config() {
+        return Config.of(settings);
+    }
+
+    private static PluginSource plugins() {
+        return PluginSource.services(Server.class.getClassLoader());
+    }
+
+    /** Returns an unopened storage on this server's files. */
+    Storage storage() {
+        return Plugins.loadStorage(config(), plugins(), Surroundings.ofMachine("test"));
+    }
+
+    Server start() {
+        running = ZookitServer.start(config(), plugins());
+        return this;
+    }
+
+    Role role() {
+        return running == null ? Role.LOOKING : running.role();
+    }
+
+    Server awaitServing() {
+        await("server " + port + " to serve", () -> role() != Role.LOOKING);
+        return this;
+    }
+
+    String address() {
+        return "127.0.0.1:" + port;
+    }
+
+    Client connect() {
+        return Client.connect(ClientOptions.of(awaitServing().address()));
+    }
+
+    String command(String name) {
+        try {
+            return FourLetterClient.send("127.0.0.1", port, name);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    void awaitStatus(String text) {
+        await(text, () -> command("memb").contains(text));
+    }
+
+    boolean hasMetric(String name, long value) {
+        return command("mntr").contains("zk_" + name + "\t" + value + "\n");
+    }
+
+    /** Runs a command of the tool on this server's configuration. */
+    ToolRun tool(String command, String... more) {
+        return ToolRun.of(
+                Stream.concat(Stream.of(command, configFile()), Stream.of(more)).toArray());
+    }
+
+    List<Path> setAside() throws IOException {
+        try (Stream<Path> entries = Files.list(dataDir)) {
+            return entries.filter(entry -> entry.getFileName().toString().startsWith("data.until-"))
+                    .toList();
+        }
+    }
+
+    void takeSnapshot() throws IOException {
+        SnapshotStore snapshots = storage().archive().orElseThrow().snapshots();
+        List<Long> before = snapshots.zxids();
+        Files.createFile(dataDir.resolve("snapshot-request"));
+        await(
+                "a snapshot",
+                () -> !snapshots.zxids().equals(before)
+                        && dataDir.toFile().list((parent, name) -> name.startsWith("snapshot-request")).length == 0);
+    }
+
+    DirectoryImage image() throws IOException {
+        return DirectoryImage.of(dataDir);
+    }
+
+    /** Returns what a kill leaves of this idle server, once it has recorded its last zxid as durable. */
+    DirectoryImage crashImage() throws IOException {
+        long zxid = MemberStatus.parse(command("memb")).orElseThrow().number(MemberStatus.Field.ZXID);
+        ValueStore values = StoredValues.withoutOpening(storage());
+        await("the durable position", () -> new StoredValues(values, "").durableZxid() >= zxid);
+        return image();
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() - end < 0, "gave up waiting for " + what);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+    }
+
+    void stop() {
+        if (running != null) {
+            running.close();
+            running = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}

@@ -1,0 +1,130 @@
+package io.zookit.cli;
+
+import io.zookit.backup.RestoreOptions;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/**
+ * Base class of the commands that accept the loss of a stopped server's last writes. They replace its data with one snapshot
+ * in a later epoch, so that no zxid, version or sequence number of a lost write is issued again.
+ */
+abstract class RebuildCommand extends ToolCommand {
+    @Option(names = "--dry-run", description = "Only show what may be lost.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not prompt for confirmation.")
+    private boolean yes;
+
+    @Option(
+            names = "--epoch-margin",
+            paramLabel = "COUNT",
+            description = "Add this to the epoch (default: ${DEFAULT-VALUE}).")
+    private int epochMargin = RestoreOptions.EPOCH_MARGIN;
+
+    @Option(
+            names = "--version-margin",
+            paramLabel = "COUNT",
+            description = "Add this to each data version above 0 (default: ${DEFAULT-VALUE}).")
+    private int versionMargin = RestoreOptions.VERSION_MARGIN;
+
+    @Option(
+            names = "--counter-margin",
+            paramLabel = "COUNT",
+            description = "Add this to each sequence counter above 0 (default: ${DEFAULT-VALUE}).")
+    private int counterMargin = RestoreOptions.VERSION_MARGIN;
+
+    final void checkMargins() {
+        if (epochMargin < 1 || versionMargin < 0 || counterMargin < 0) {
+            throw invalid("--epoch-margin must be at least 1, and the other margins must not be negative");
+        }
+    }
+
+    final boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Returns the epoch of the new data. */
+    final int epochAfter(ReadableData data) {
+        long epoch = data.epoch() + epochMargin;
+        if (epoch > RestorePaths.EPOCH_MAX) {
+            throw invalid("The epoch would exceed " + RestorePaths.EPOCH_MAX + ". Use a lower --epoch-margin");
+        }
+        return (int) epoch;
+    }
+
+    /** Prints what is kept and what is lost. */
+    final void describe(String server, ReadableData data, int epoch) {
+        PrintWriter out = out();
+        StoredState state = data.state();
+        out.println(server + " has " + state.tree().nodeCount() + " znodes, up to zxid "
+                + (data.lostState().isEmpty() ? data.extent().toString() : Zxid.text(state.zxid())) + ".");
+        out.println(
+                "Later writes may be lost, even if they were acknowledged. Its last writes are kept, even if they were not.");
+        out.println(state.sessions().size() + " sessions will expire, and "
+                + state.tree().ephemeralCount() + " ephemeral znodes will be deleted. The epoch will be " + epoch
+                + ".");
+        Stream.concat(state.remarks().stream(), data.lostState().stream())
+                .forEach(remark -> out.println("Warning: " + remark + "."));
+        out.flush();
+    }
+
+    final boolean isConfirmed(String question) throws IOException {
+        if (yes || !"true".equals(main().properties().get("zookit.screen"))) {
+            return yes;
+        }
+        out().print(question + " [y/N] ");
+        out().flush();
+        String answer = Main.answers().readLine();
+        return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Sets the old data aside, and writes the new data. A failure restores the old data.
+     *
+     * @param values further values to store
+     * @return the exit code
+     */
+    final int rebuild(DataLocation place, ReadableData data, int epoch, Map<String, String> values, long nowMillis) {
+        StatMargins margins = new StatMargins(versionMargin, counterMargin);
+        data.state().closeSessions(Zxid.of(epoch, 1), nowMillis);
+        DirectoryRenames old = DirectoryRenames.intoSubdirectory(place, nowMillis);
+        DataLocation.Opened fresh = null;
+        try {
+            fresh = place.openEmpty(main());
+            write(fresh.storage(), data, epoch, values, margins);
+            fresh.close();
+        } catch (RuntimeException | Error failure) {
+            if (fresh != null) {
+                fresh.undo();
+            }
+            old.restore();
+            throw failure;
+        }
+        old.folders().forEach(folder -> out().println("The old data is kept in " + folder + "."));
+        if (margins.tooHigh() > 0) {
+            out().println("Warning: " + margins.tooHigh()
+                    + " versions or counters are too high to add the margin, and may repeat.");
+        }
+        return margins.tooHigh() > 0 ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
+    }
+
+    private void write(Storage storage, ReadableData data, int epoch, Map<String, String> values, StatMargins margins) {
+        data.keptValues().forEach(storage.values()::put);
+        values.forEach((name, value) -> storage.values().put(name, value.getBytes(StandardCharsets.UTF_8)));
+        Progress progress = new Progress(out(), "znodes written");
+        try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(epoch, 1))) {
+            data.state().writeTo(writer, progress, false, margins::raise);
+        }
+        progress.end();
+    }
+}
