@@ -65,6 +65,9 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
+        <!-- The smoke tests of the distribution. -->
+        <zookit.smokeITs>LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT</zookit.smokeITs>
+
         <!-- Libraries. All versions in the build are defined in this block. -->
         <disruptor.version>4.0.0</disruptor.version>
         <mapdb.version>3.1.0</mapdb.version>
@@ -86,6 +89,8 @@
         <jazzer.version>0.24.0</jazzer.version>
         <jimfs.version>1.3.1</jimfs.version>
         <jqwik.version>1.10.1</jqwik.version>
+        <lincheck.version>3.7</lincheck.version>
+        <lincheck.kotlin.version>2.2.0</lincheck.kotlin.version>
         <jmh.version>1.37</jmh.version>
         <kerby.version>2.1.2</kerby.version>
         <zookeeper.version>3.9.6</zookeeper.version>
@@ -216,6 +221,11 @@
                 <groupId>net.jqwik</groupId>
                 <artifactId>jqwik</artifactId>
                 <version>${jqwik.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jetbrains.lincheck</groupId>
+                <artifactId>lincheck</artifactId>
+                <version>${lincheck.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.openjdk.jmh</groupId>
@@ -665,9 +675,7 @@
             <properties>
                 <zookit.excludedTags>slow</zookit.excludedTags>
                 <!-- Any other integration test runs only in the full tier. -->
-                <zookit.includedITs>
-                    LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT
-                </zookit.includedITs>
+                <zookit.includedITs>${zookit.smokeITs}</zookit.includedITs>
                 <!-- The JIT level of the simulator and the fuzzers. Only long runs repay the optimizing compiler. -->
                 <zookit.jitLevel>1</zookit.jitLevel>
                 <zookit.sim.seeds>5</zookit.sim.seeds>

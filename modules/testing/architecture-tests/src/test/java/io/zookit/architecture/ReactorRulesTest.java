@@ -112,15 +112,11 @@ class ReactorRulesTest {
             SourceTree.filesBelow(folder.resolve("src/test/java"), ".java")
                     .forEach(file -> sources.add(file.toString()));
         }
-        Element quick = children(children(pom(SourceTree.root()), "profiles").get(0), "profile").stream()
-                .filter(profile -> text(profile, "id").equals("quick"))
-                .findFirst()
-                .orElseThrow();
-        String names = text(quick, "properties", "zookit.includedITs");
+        String names = text(pom(SourceTree.root()), "properties", "zookit.smokeITs");
         for (String name : names.split("\\s*,\\s*", -1)) {
             assertTrue(
                     sources.stream().anyMatch(file -> file.endsWith("/" + name + ".java")),
-                    "The profile quick in pom.xml names a test that does not exist: " + name);
+                    "zookit.smokeITs in pom.xml names a test that does not exist: " + name);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,8 @@ final class EventLoop {
     private final ServerClock clock;
     private final Handler handler;
     private final Consumer<Throwable> fatal;
+    private final ObjLongConsumer<Object> parkNanos;
+    private final Consumer<@Nullable Thread> unpark;
 
     /** The lock for running a cycle. The semaphore has no permit before {@link #run} starts or after it returns. */
     private final Semaphore lock = new Semaphore(0);
@@ -95,9 +98,21 @@ final class EventLoop {
      * @param fatal receives an unexpected exception that has stopped the loop
      */
     EventLoop(ServerClock clock, Handler handler, Consumer<Throwable> fatal) {
+        this(clock, handler, fatal, LockSupport::parkNanos, LockSupport::unpark);
+    }
+
+    /** Creates a loop with replacements for the methods of {@link LockSupport}, for model checking. */
+    EventLoop(
+            ServerClock clock,
+            Handler handler,
+            Consumer<Throwable> fatal,
+            ObjLongConsumer<Object> parkNanos,
+            Consumer<@Nullable Thread> unpark) {
         this.clock = clock;
         this.handler = handler;
         this.fatal = fatal;
+        this.parkNanos = parkNanos;
+        this.unpark = unpark;
     }
 
     /** Queues an event and ensures that a thread processes it. Thread-safe. */
@@ -239,7 +254,7 @@ final class EventLoop {
     private void wake() {
         if (parkedThread.get() != null) {
             Thread parked = parkedThread.getAndSet(null);
-            LockSupport.unpark(parked);
+            unpark.accept(parked);
         }
     }
 
@@ -255,7 +270,7 @@ final class EventLoop {
         boolean hasWork = !events.isEmpty() && isUnlocked();
         if (!hasWork && !stopped && deadlineMillis >= until) {
             long wait = remainingMillis <= 0 ? BUSY_WAIT_MILLIS : Math.min(remainingMillis, LONGEST_WAIT_MILLIS);
-            LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(wait));
+            parkNanos.accept(this, TimeUnit.MILLISECONDS.toNanos(wait));
         }
         parkedThread.set(null);
         parkedUntilMillis = Long.MIN_VALUE;

@@ -7,6 +7,7 @@ import com.lmax.disruptor.Sequenced;
 import com.lmax.disruptor.WaitStrategy;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,19 @@ public final class LogWaitStrategy implements WaitStrategy {
      */
     private @Nullable Thread quiet;
 
+    private final Consumer<Object> park;
+    private final Consumer<@Nullable Thread> unpark;
+
     /** Creates a strategy for one ring with one consumer. */
-    public LogWaitStrategy() {}
+    public LogWaitStrategy() {
+        this(LockSupport::park, LockSupport::unpark);
+    }
+
+    /** Creates a strategy with replacements for the methods of {@link LockSupport}, for model checking. */
+    LogWaitStrategy(Consumer<Object> park, Consumer<@Nullable Thread> unpark) {
+        this.park = park;
+        this.unpark = unpark;
+    }
 
     @Override
     public long waitFor(long sequence, Sequence cursor, Sequence dependent, SequenceBarrier barrier)
@@ -34,7 +46,7 @@ public final class LogWaitStrategy implements WaitStrategy {
             sleeper.set(Thread.currentThread());
             barrier.checkAlert();
             if (cursor.get() < sequence) {
-                LockSupport.park(this);
+                park.accept(this);
             }
             sleeper.set(null);
             if (Thread.interrupted()) {
@@ -47,7 +59,7 @@ public final class LogWaitStrategy implements WaitStrategy {
     @Override
     public void signalAllWhenBlocking() {
         if (quiet != Thread.currentThread() && sleeper.get() != null) {
-            LockSupport.unpark(sleeper.getAndSet(null));
+            unpark.accept(sleeper.getAndSet(null));
         }
     }
 
