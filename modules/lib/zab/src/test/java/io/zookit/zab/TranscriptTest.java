@@ -43,7 +43,7 @@ class TranscriptTest {
 
     private static List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
-            return files.filter(file -> file.toString().endsWith(".txt"))
+            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.txt"))
                     .sorted()
                     .toList();
         }

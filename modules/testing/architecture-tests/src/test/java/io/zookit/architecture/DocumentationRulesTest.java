@@ -22,7 +22,7 @@ class DocumentationRulesTest {
             Pattern.compile("`((?:docs|deploy|modules|plugins|templates)/[\\w./-]+\\.\\w+)`");
 
     private static List<Path> pages() {
-        List<Path> pages = new ArrayList<>(SourceTree.filesBelow(ROOT.resolve("docs"), ".md"));
+        List<Path> pages = new ArrayList<>(TrackedFiles.below(ROOT.resolve("docs"), ".md"));
         for (String name : List.of(
                 "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "site/README.md")) {
             pages.add(ROOT.resolve(name));
@@ -63,7 +63,7 @@ class DocumentationRulesTest {
         List<Path> files = new ArrayList<>();
         for (String folder : List.of("assembly", "conf", "deploy", "modules", "plugins", "templates")) {
             for (String suffix : suffixes) {
-                files.addAll(SourceTree.filesBelow(ROOT.resolve(folder), suffix));
+                files.addAll(TrackedFiles.below(ROOT.resolve(folder), suffix));
             }
         }
         return files;
@@ -138,7 +138,7 @@ class DocumentationRulesTest {
         List<String> violations = new ArrayList<>();
         Path docs = ROOT.resolve("docs");
         String index = SourceTree.textOf(docs.resolve("README.md"));
-        for (Path page : SourceTree.filesBelow(docs, ".md")) {
+        for (Path page : TrackedFiles.below(docs, ".md")) {
             String name = docs.relativize(page).toString().replace('\\', '/');
             if (!SourceTree.textOf(page).startsWith(POINTER)
                     && !name.equals("README.md")

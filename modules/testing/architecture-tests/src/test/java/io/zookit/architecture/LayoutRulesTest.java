@@ -3,7 +3,6 @@ package io.zookit.architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rules about folders, module descriptors and files. */
@@ -221,7 +219,7 @@ class LayoutRulesTest {
     @Test
     void everyModuleBelongsToAGroup() {
         Path modules = SourceTree.root().resolve("modules");
-        assertNone(SourceTree.filesBelow(modules, "pom.xml").stream()
+        assertNone(TrackedFiles.below(modules, "pom.xml").stream()
                 .map(pom -> modules.relativize(pom))
                 .filter(pom -> !SourceTree.GROUPS.contains(pom.getName(0).toString()))
                 .map(pom -> pom + " is in no group")
@@ -438,14 +436,14 @@ class LayoutRulesTest {
 
     /** Reason: the output of a build that is written to the root is committed with all else. Its place is a folder target/. */
     @Test
-    void theRootHoldsNoFileButThePagesAndTheBuild() throws IOException {
-        try (Stream<Path> files = Files.list(SourceTree.root())) {
-            assertNone(files.filter(Files::isRegularFile)
-                    .map(file -> file.getFileName().toString())
-                    .filter(name -> !name.matches("\\..*|[A-Z]+(\\.md)?|pom\\.xml"))
-                    .map(name -> name + " does not belong into the root")
-                    .toList());
-        }
+    void theRootHoldsNoFileButThePagesAndTheBuild() {
+        Path root = SourceTree.root();
+        assertNone(TrackedFiles.below(root, "").stream()
+                .filter(file -> file.getParent().equals(root))
+                .map(file -> file.getFileName().toString())
+                .filter(name -> !name.matches("\\..*|[A-Z]+(\\.md)?|pom\\.xml"))
+                .map(name -> name + " does not belong into the root")
+                .toList());
     }
 
     /** Reason: a rule that sees nothing holds always. */

@@ -96,13 +96,14 @@ final class SourceTree {
         return parts.stream().map(part -> part.descriptor().name()).collect(toUnmodifiableSet());
     }
 
-    /** Does not descend into {@code target} directories, which a parallel build may be changing. */
+    /** Omits hidden files, such as an editor's locks, and {@code target} directories, which a parallel build may be changing. */
     static List<Path> filesBelow(Path folder, String suffix) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !entry.endsWith("target"))
+                    .filter(entry -> !entry.getFileName().toString().startsWith("."))
                     .flatMap(entry -> Files.isDirectory(entry) ? filesBelow(entry, suffix).stream() : Stream.of(entry))
                     .filter(file -> file.toString().endsWith(suffix))
                     .sorted()
