@@ -297,6 +297,40 @@
                 </plugins>
             </build>
         </profile>
+        <!-- mvn verify -Dzookit.smokeJdk=DIRECTORY: repeats the smoke tests, and their servers, on another JDK. -->
+        <profile>
+            <id>smoke-jdk</id>
+            <activation>
+                <property>
+                    <name>zookit.smokeJdk</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>smoke-jdk</id>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                                <configuration>
+                                    <jvm>${zookit.smokeJdk}/bin/java</jvm>
+                                    <includes combine.self="override">
+                                        <include>${zookit.smokeITs}</include>
+                                    </includes>
+                                    <reportNameSuffix>smoke-jdk</reportNameSuffix>
+                                    <summaryFile>${project.build.directory}/failsafe-reports/smoke-jdk-summary.xml</summaryFile>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <!-- mvn verify -Psoak -pl assembly/tests -am -->
         <profile>
             <id>soak</id>

@@ -18,7 +18,6 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** The Helm chart as Helm renders it. */
 final class Chart {
     static final Path FOLDER = Path.of("../../deploy/helm").toAbsolutePath().normalize();
-    private static final String VERSION = "4.2.0";
 
     private final List<Map<String, Object>> resources;
 
@@ -51,28 +50,9 @@ final class Chart {
         }
     }
 
-    /** Helm from the PATH, or from conda-forge where there is micromamba; a test that has neither is left out, and says so. */
-    private static Path helm() throws InterruptedException {
-        Optional<Path> onPath = program("helm");
-        if (onPath.isPresent()) {
-            return onPath.get();
-        }
-        Path own = Path.of("target/helm/bin/helm").toAbsolutePath();
-        Path micromamba = program("micromamba")
-                .orElseThrow(() -> new TestAbortedException(
-                        "left out: neither helm nor micromamba, which would bring it, is on the PATH"));
-        if (!Files.isExecutable(own)) {
-            List<String> command =
-                    new ArrayList<>(List.of(micromamba.toString(), "create", "-y", "-q", "-c", "conda-forge"));
-            command.addAll(List.of("-p", own.getParent().getParent().toString(), "kubernetes-helm=" + VERSION));
-            try (Running install =
-                    Running.start(Path.of("."), Map.of("HOME", System.getProperty("user.home")), command)) {
-                if (install.exitCode(Running.PATIENCE.multipliedBy(5)) != 0) {
-                    throw new TestAbortedException("left out: micromamba does not bring helm:\n" + install.text());
-                }
-            }
-        }
-        return own;
+    /** Returns Helm from the PATH, or skips the test. */
+    private static Path helm() {
+        return program("helm").orElseThrow(() -> new TestAbortedException("helm is not installed"));
     }
 
     static Optional<Path> program(String name) {

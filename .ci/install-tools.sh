@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets JAVA25_HOME.
+
+if [ "$(id -u)" != 0 ]; then
+  echo "Run this as root: some tests switch users and create network namespaces. Other users can run mvn verify -Pfull." >&2
+  exit 1
+fi
+
+packages=()
+command -v chromium chromium-browser google-chrome > /dev/null || packages+=(chromium)
+echo '#include <stdio.h>' | cc -E - > /dev/null 2>&1 || packages+=(gcc libc6-dev)
+for program_and_package in ip:iproute2 npx:npm openssl:openssl rclone:rclone script:bsdutils setpriv:util-linux shellcheck:shellcheck; do
+  command -v "${program_and_package%:*}" > /dev/null || packages+=("${program_and_package#*:}")
+done
+if [ "${#packages[@]}" -gt 0 ]; then
+  echo "Installing ${packages[*]}"
+  apt-get update -qq || echo "Cannot update all package lists; trying the existing ones" >&2
+  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${packages[@]}" > /dev/null
+fi
+
+tools="${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/zookit-ci"
+
+# Installs a package that Debian lacks into $tools/PROGRAM. Arguments: the program, the conda-forge package.
+install_from_conda_forge() {
+  [ ! -x "$tools/$1/bin/$1" ] || return 0
+  if ! command -v micromamba > /dev/null; then
+    echo "Cannot install $2: micromamba is not on the PATH. Install either of them." >&2
+    exit 1
+  fi
+  echo "Installing $2"
+  micromamba create --yes --quiet --prefix "$tools/$1" --channel conda-forge "$2"
+}
+
+if ! command -v helm > /dev/null; then
+  install_from_conda_forge helm kubernetes-helm=4.2.0
+  export PATH="$PATH:$tools/helm/bin"
+fi
+
+for jdk in /usr/lib/jvm/*; do
+  if grep -qs '^JAVA_VERSION="25[."]' "$jdk/release"; then
+    JAVA25_HOME="${JAVA25_HOME:-$jdk}"
+  fi
+done
+if [ -z "${JAVA25_HOME:-}" ]; then
+  install_from_conda_forge java openjdk=25
+  JAVA25_HOME="$tools/java/lib/jvm"
+fi
