@@ -76,14 +76,14 @@ public final class Scrubber {
         LOG.warn("A file that a restart needs is damaged: {}. Writing a new snapshot", damage.description());
         for (int attempt = 0; attempt < SNAPSHOTS_MAX; attempt++) {
             long zxid = takeSnapshot.getAsLong();
-            Optional<Damage> left = confirm();
-            if (left.isPresent()
+            // The snapshot hides the damage, but later writes must not go to a file that may have been deleted or
+            // replaced.
+            if (damage.cost() == Damage.Cost.STATE
                     && SnapshotStore.verify(storage.snapshots(), zxid, checkAborted)
                             .isEmpty()) {
                 repair.log().leaveCurrentFile(zxid);
-                left = confirm();
             }
-            if (left.isEmpty()) {
+            if (confirm().isEmpty()) {
                 repair.atRisk(false);
                 LOG.warn(
                         "The snapshot of zxid {} replaces the damaged file, and no data is lost. Check the disk",

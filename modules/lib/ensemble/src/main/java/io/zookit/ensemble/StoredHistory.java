@@ -221,6 +221,8 @@ public final class StoredHistory {
         }
         storage.log().truncateAfter(nothingStays ? 0 : zxid);
         long last = storage.log().lastZxid();
+        // The storage empties the log if the last record to keep is damaged and a snapshot holds it.
+        nothingStays |= hasSnapshot && last == 0;
         Check.state(last == (nothingStays ? 0 : zxid), "the log ends with " + Zxid.text(last) + " after truncation");
     }
 

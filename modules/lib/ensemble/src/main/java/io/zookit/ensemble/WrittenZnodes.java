@@ -1,8 +1,8 @@
 package io.zookit.ensemble;
 
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.zab.storage.FirstWrite;
 
 /** Detects whether any client has ever written to a server's stored data (see {@link FirstWrite}). */
@@ -24,8 +24,8 @@ final class WrittenZnodes {
                 break;
             } catch (WriteFound found) {
                 return zxid;
-            } catch (CorruptStorageException skipped) {
-                // Recovery skips a corrupt snapshot as well, and reports it.
+            } catch (StorageException skipped) {
+                // Recovery skips an unreadable snapshot as well, and reports it.
             }
         }
         try (LogReader reader = storage.log().read(afterZxid)) {

@@ -1,5 +1,6 @@
 package io.zookit.snapshot;
 
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotSink;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,10 @@ public final class SnapshotReader {
         boolean hasLastZxid = !in.isAtEnd();
         if (hasLastZxid) {
             long next = in.readLong();
+            if (isOurs && next > 0 && next < zxid) {
+                throw new SnapshotFormatException(
+                        "it holds the state of zxid " + Zxid.text(next) + ", which is older than its name");
+            }
             newestZxid = Math.max(newestZxid, next);
             if (!in.sumFollows()) {
                 digest = readDigest(isOurs && next == zxid && zxid != 0);
