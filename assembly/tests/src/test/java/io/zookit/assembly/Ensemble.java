@@ -25,6 +25,7 @@ final class Ensemble implements AutoCloseable {
     private final Set<Integer> observers = new HashSet<>();
     private final Map<String, Link> links = new HashMap<>();
     private final List<String> more = new ArrayList<>();
+    private boolean digestMismatchesAllowed;
     private Timing timing = Timing.CHECK;
     private IntFunction<String> hosts = id -> "127.0.0.1";
 
@@ -295,6 +296,16 @@ final class Ensemble implements AutoCloseable {
         });
     }
 
+    /** Restores the links between two servers. */
+    void heal(int one, int other) {
+        between(one, other).forEach(Link::heal);
+    }
+
+    /** Makes {@link #assertConsistent} ignore past digest mismatches, which a diverged leader causes on every member. */
+    void allowDigestMismatches() {
+        digestMismatchesAllowed = true;
+    }
+
     /** All reach each other again. */
     void heal() {
         links.values().forEach(Link::heal);
@@ -323,7 +334,7 @@ final class Ensemble implements AutoCloseable {
 
     /** Checks that no server of ours has seen its tree come apart from the leader's. Apache's records wrong digests at times. */
     private void assertInStep(String where) {
-        if (members.stream().allMatch(member -> member.kind() == Member.Kind.OURS)) {
+        if (!digestMismatchesAllowed && members.stream().allMatch(member -> member.kind() == Member.Kind.OURS)) {
             for (Member member : members) {
                 String numbers = member.word("mntr");
                 assertTrue(

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * One fault of a {@link FaultSchedule}.
  *
- * @param choice selects among the members that fit the target, and among the successors of a leader
+ * @param choice selects among the members that fit the target, among the successors of a leader, and the {@link FileFault}
  */
 record Fault(Kind kind, Target target, int choice) {
     /** What happens to the target. */
@@ -30,7 +30,13 @@ record Fault(Kind kind, Target target, int choice) {
         /** The target is drained. If it cannot be, as on Apache ZooKeeper, it is stopped and restarted. */
         DRAIN("drained"),
         /** A reconfiguration turns a voter into an observer or the reverse, and a second one undoes that. */
-        RECONFIGURATION("reconfigured");
+        RECONFIGURATION("reconfigured"),
+        /** Killed, and restarted with a damaged file. */
+        DAMAGE_WHILE_DOWN("killed and damaged"),
+        /** A file is damaged. After the background check, the member is killed and restarted. */
+        DAMAGE_WHILE_RUNNING("damaged while running"),
+        /** Killed, and restarted with a wrong znode in valid files. Needs Zookit on all members, and links if the target leads. */
+        DIVERGENCE("diverged");
 
         private final String text;
 
@@ -47,6 +53,10 @@ record Fault(Kind kind, Target target, int choice) {
 
         boolean needsOperator() {
             return this == TRANSFER || this == DRAIN || this == RECONFIGURATION;
+        }
+
+        boolean damagesAFile() {
+            return this == DAMAGE_WHILE_DOWN || this == DAMAGE_WHILE_RUNNING;
         }
 
         boolean needsSlowDisk() {
@@ -73,6 +83,7 @@ record Fault(Kind kind, Target target, int choice) {
 
     @Override
     public String toString() {
-        return (target == Target.ALL ? "all members" : target.name().toLowerCase(Locale.ROOT)) + " " + kind.text;
+        return (target == Target.ALL ? "all members" : target.name().toLowerCase(Locale.ROOT)) + " " + kind.text
+                + (kind.damagesAFile() ? " (" + FileFault.of(choice) + ")" : "");
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /** Starts and ends the faults of one {@link FaultStep}, and determines which members must keep serving during them. */
 final class FaultInjector {
@@ -21,6 +22,7 @@ final class FaultInjector {
     private final Ensemble ensemble;
     private final EnsembleOperator operator;
     private final Optional<SlowDisk> disks;
+    private final DataFaults data;
     private final Member leader;
     private final List<Repair> repairs = new ArrayList<>();
     private final Set<Member> targets = new HashSet<>();
@@ -38,17 +40,19 @@ final class FaultInjector {
             Ensemble ensemble,
             EnsembleOperator operator,
             Optional<SlowDisk> disks,
+            DataFaults data,
             Member leader) {
         this.schedule = schedule;
         this.ensemble = ensemble;
         this.operator = operator;
         this.disks = disks;
+        this.data = data;
         this.leader = leader;
     }
 
     /** Starts a fault, and returns the ids of the members that it affects. */
     List<Integer> inject(Fault fault) throws Exception {
-        List<Member> chosen = select(fault);
+        List<Member> chosen = fault.kind().damagesAFile() ? selectOnThisBuild(fault) : select(fault);
         targets.addAll(chosen);
         for (Member member : chosen) {
             inject(fault, member);
@@ -56,7 +60,7 @@ final class FaultInjector {
         return chosen.stream().map(Member::id).toList();
     }
 
-    /** Ends all faults, and does not wait for the members to recover. */
+    /** Ends all faults. Waits for the recovery of a member only if its files were changed. */
     void repair() throws Exception {
         ensemble.heal();
         for (Repair repair : repairs) {
@@ -74,6 +78,14 @@ final class FaultInjector {
         return ensemble.members().stream()
                 .filter(member -> !unavailable.contains(member))
                 .filter(member -> !(masterMayFail && schedule.plan(member).observer()))
+                .toList();
+    }
+
+    /** Selects a member in another role if the target does not run this build, and so cannot repair itself. */
+    private List<Member> selectOnThisBuild(Fault fault) {
+        return Stream.concat(select(fault).stream(), ensemble.members().stream())
+                .filter(member -> schedule.plan(member).software() == Software.BUILD)
+                .limit(1)
                 .toList();
     }
 
@@ -131,6 +143,7 @@ final class FaultInjector {
                     stop(member);
                 }
             }
+            case DAMAGE_WHILE_DOWN, DAMAGE_WHILE_RUNNING, DIVERGENCE -> changeFiles(fault, member);
             case DRAIN -> drain(fault, member);
             case RECONFIGURATION -> {
                 boolean observer = schedule.plan(member).observer();
@@ -139,6 +152,21 @@ final class FaultInjector {
                 unavailable.add(member);
             }
         }
+    }
+
+    private void changeFiles(Fault fault, Member member) throws Exception {
+        if (fault.kind() == Fault.Kind.DIVERGENCE && member == leader) {
+            data.alterLeader(member);
+            progressExpected = false;
+        } else {
+            switch (fault.kind()) {
+                case DAMAGE_WHILE_DOWN -> data.killAndDamage(member, FileFault.of(fault.choice()));
+                case DAMAGE_WHILE_RUNNING -> data.damageAndKill(member, FileFault.of(fault.choice()));
+                default -> data.killAndAlter(member);
+            }
+            fail(member, member::startAgain);
+        }
+        repairs.add(() -> data.awaitRecovery(member, fault.kind()));
     }
 
     private void fail(Member member, Repair repair) {

@@ -32,6 +32,7 @@ final class FaultRun implements AutoCloseable {
     private Optional<Ledger> ledger = Optional.empty();
     private Optional<GatewayProcess> gateway = Optional.empty();
     private Workload workload;
+    private DataFaults dataFaults;
 
     FaultRun(FaultSchedule schedule, Path directory) {
         this.schedule = schedule;
@@ -136,6 +137,9 @@ final class FaultRun implements AutoCloseable {
                     && plan.storage().equals("mapdb")) {
                 lines.add("storage.mapdb.snapshotFormat=blocks");
             }
+            if (plan.software() == Software.BUILD && schedule.timing() == Timing.CHECK) {
+                lines.add("repair.checkIntervalSeconds=1");
+            }
             if (schedule.has(Option.LONG_HEARTBEAT_TIMEOUT)) {
                 lines.add("consensus.zab.heartbeatTimeout=3000");
             }
@@ -146,6 +150,7 @@ final class FaultRun implements AutoCloseable {
     /** Starts the workload, and waits until every member has completed a write. */
     void startClients() throws Exception {
         workload = Workload.start(ensemble, schedule.timing(), schedule.has(Option.LOCAL_SESSIONS), schedule.seed());
+        dataFaults = new DataFaults(schedule, ensemble, workload, this::record);
         if (GatewayProcess.isRequested()) {
             gateway = Optional.of(new GatewayProcess(directory, ensemble.connectString(), List.of()));
             workload.addGatewayClients(gateway.get().port(), schedule.seed());
@@ -173,8 +178,8 @@ final class FaultRun implements AutoCloseable {
         workload.histories().allowStaleSyncs(leader.kind() == Member.Kind.APACHE && !killsOnly(step));
         boolean keepsConnections = mustKeepConnections(step, leader);
         workload.forbidDisconnects(keepsConnections);
-        FaultInjector injector =
-                new FaultInjector(schedule, ensemble, new EnsembleOperator(ensemble, workload), disks, leader);
+        FaultInjector injector = new FaultInjector(
+                schedule, ensemble, new EnsembleOperator(ensemble, workload), disks, dataFaults, leader);
         for (Fault fault : step.faults()) {
             record("Injecting a fault: " + fault + "; server " + leader.id() + " leads");
             record("Affected servers: " + injector.inject(fault));
@@ -250,7 +255,13 @@ final class FaultRun implements AutoCloseable {
         } else {
             ensemble.assertConsistent("At the end");
         }
+        dataFaults.assertNoUnexplainedReports();
         return operations;
+    }
+
+    /** Returns a line for each fault that has changed a member's files, with the member's reaction. */
+    List<String> dataFaultOutcomes() {
+        return dataFaults.outcomes();
     }
 
     private void record(String event) {

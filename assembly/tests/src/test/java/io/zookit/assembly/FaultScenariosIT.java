@@ -1,6 +1,7 @@
 package io.zookit.assembly;
 
 import static io.zookit.assembly.FaultSchedule.Software.BUILD;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.zookit.assembly.Fault.Kind;
@@ -79,6 +80,24 @@ class FaultScenariosIT {
             run.start();
             run.executeSchedule();
         });
+    }
+
+    @Test
+    void damagedAndDivergedMembersRepairThemselves(TestInfo test) throws Exception {
+        List<FaultStep> steps = List.of(
+                FaultStep.untilProgress(new Fault(Kind.DIVERGENCE, Target.LEADER)),
+                FaultStep.untilProgress(new Fault(Kind.DAMAGE_WHILE_DOWN, Target.FOLLOWER)),
+                FaultStep.untilProgress(new Fault(Kind.DAMAGE_WHILE_RUNNING, Target.LEADER)));
+        FaultSuite.runScenario(
+                test, three.with(Option.LINKS, Option.LONG_HEARTBEAT_TIMEOUT).with(steps), run -> {
+                    run.start();
+                    run.executeSchedule();
+                    // A regular snapshot can make a damaged log unnecessary, so only divergence is certain to cause a
+                    // repair.
+                    assertLinesMatch(
+                            List.of(".* diverged.*: repaired", ".* killed, .*", ".* running, .*"),
+                            run.dataFaultOutcomes());
+                });
     }
 
     private Target mostlyLeader() {

@@ -9,6 +9,9 @@ import org.junit.jupiter.api.TestInfo;
 
 /** Runs a schedule in a directory of its own, and reports a failure with what is needed to analyze and repeat it. See the module's README. */
 final class FaultSuite {
+    /** The system property that selects the schedules with file damage and divergence. */
+    static final String DAMAGE_PROPERTY = "zookit.faults.damage";
+
     private static final int MESSAGE_LINES_MAX = 8;
     private static final int JOURNAL_LINES_MAX = 6;
 
@@ -29,6 +32,7 @@ final class FaultSuite {
         return run("seed-" + seed, command(Long.toString(seed)), schedule(seed), run -> {
             run.start();
             run.executeSchedule();
+            run.dataFaultOutcomes().forEach(outcome -> System.out.println("seed-" + seed + ": " + outcome));
             return run.finish();
         });
     }
@@ -46,7 +50,7 @@ final class FaultSuite {
     }
 
     static FaultSchedule schedule(long seed) {
-        return ScheduleGenerator.generate(seed, Distribution.other().isPresent());
+        return ScheduleGenerator.generate(seed, Distribution.other().isPresent(), Boolean.getBoolean(DAMAGE_PROPERTY));
     }
 
     /** Returns the command line of {@code faults.sh} for the current distributions. */
@@ -54,7 +58,8 @@ final class FaultSuite {
         return "assembly/tests/faults.sh --distribution " + Distribution.built().directory()
                 + Distribution.other()
                         .map(other -> " --other " + other.directory())
-                        .orElse("") + (GatewayProcess.isRequested() ? " --gateway " : " ") + arguments;
+                        .orElse("") + (Boolean.getBoolean(DAMAGE_PROPERTY) ? " --damage" : "")
+                + (GatewayProcess.isRequested() ? " --gateway " : " ") + arguments;
     }
 
     /**

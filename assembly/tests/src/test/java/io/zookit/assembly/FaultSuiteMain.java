@@ -21,6 +21,7 @@ final class FaultSuiteMain {
               --distribution DIR  the distribution to test (default: assembly/target/zookit)
               --other DIR         a second distribution, which replaces Apache ZooKeeper in every second mixed ensemble
               --gateway           add clients that connect through a session gateway
+              --damage            use the schedules that damage files and make members diverge
               --jobs N            run N schedules at a time (default: 1)
               --list              print the schedules without running them
               --compare           also run each schedule on Apache ZooKeeper, and print a table of the disruptions;
@@ -73,6 +74,7 @@ final class FaultSuiteMain {
                 case "--distribution" -> System.setProperty("zookit.distribution", value(word, words));
                 case "--other" -> System.setProperty("zookit.otherDistribution", value(word, words));
                 case "--gateway" -> System.setProperty(GatewayProcess.PROPERTY, "true");
+                case "--damage" -> System.setProperty(FaultSuite.DAMAGE_PROPERTY, "true");
                 case "--jobs" -> jobs = positive(word, words);
                 case "--rounds" -> rounds = positive(word, words);
                 case "--list" -> list = true;
@@ -88,6 +90,9 @@ final class FaultSuiteMain {
         }
         if (compare && GatewayProcess.isRequested()) {
             throw new IllegalArgumentException("--gateway and --compare exclude each other");
+        }
+        if (compare && Boolean.getBoolean(FaultSuite.DAMAGE_PROPERTY)) {
+            throw new IllegalArgumentException("--damage and --compare exclude each other");
         }
         // Both throw if a directory holds no distribution.
         Distribution.built();

@@ -244,6 +244,13 @@ final class Member implements AutoCloseable {
         Distribution.delete(data());
     }
 
+    /** Returns the directories to which repairs have moved its data. */
+    List<Path> setAside() {
+        return Distribution.list(data()).stream()
+                .filter(entry -> entry.getFileName().toString().startsWith("data.until-"))
+                .toList();
+    }
+
     /** Waits until a text stands in a file of its data. */
     void awaitStored(String text) throws Exception {
         Waiting.until(() -> stores(text), () -> text + " is stored\n" + text());

@@ -55,27 +55,31 @@ final class ScheduleGenerator {
      * Returns the schedule of a seed.
      *
      * @param withOther whether every second mixed ensemble has members of the other distribution instead of Apache ZooKeeper
+     * @param withDamage whether all steps but one change the files of a member. The ensemble then has three voters
      */
-    static FaultSchedule generate(long seed, boolean withOther) {
+    static FaultSchedule generate(long seed, boolean withOther, boolean withDamage) {
         ScheduleGenerator generator = new ScheduleGenerator(seed);
         Software foreign = withOther && (seed & 3) == 3 ? Software.OTHER : Software.APACHE;
-        generator.chooseMembers((seed & 1) == 0 ? Software.BUILD : foreign);
+        generator.chooseMembers(
+                (seed & 1) == 0 ? Software.BUILD : foreign, withDamage ? WEIGHTS.get(0) : generator.oneOf(WEIGHTS));
         generator.chooseOptions();
         if (seed % 3 != 0) {
             generator.options.add(Option.BLOCK_SNAPSHOTS);
         }
         List<FaultStep> steps = new ArrayList<>();
-        for (int i = 0; i < STEPS; i++) {
+        for (int i = 0; i < (withDamage ? 1 : STEPS); i++) {
             steps.add(generator.step());
         }
-        if (steps.stream().anyMatch(FaultStep::keepsConnections)) {
+        if (withDamage) {
+            generator.insertDataFaults(steps);
+        }
+        if (withDamage || steps.stream().anyMatch(FaultStep::keepsConnections)) {
             generator.options.add(Option.LONG_HEARTBEAT_TIMEOUT);
         }
         return new FaultSchedule(seed, generator.members, generator.options, TIMING, steps);
     }
 
-    private void chooseMembers(Software foreign) {
-        List<Integer> weights = oneOf(WEIGHTS);
+    private void chooseMembers(Software foreign, List<Integer> weights) {
         int count = weights.size() + (weights.size() < 5 && oneIn(2) ? 1 : 0);
         // One bit for each member. Neither none nor all are set, so that both kinds of server are present.
         int foreignMembers = random.nextInt(1, (1 << count) - 1);
@@ -121,6 +125,18 @@ final class ScheduleGenerator {
         return new FaultStep(faults, random.nextInt(200, 2_000), kind == Kind.WIPE || oneIn(2));
     }
 
+    /** The other members complete a write before the target returns, because the loss of its very last writes is undetectable. */
+    private void insertDataFaults(List<FaultStep> steps) {
+        List<Kind> kinds = new ArrayList<>(List.of(Kind.DAMAGE_WHILE_DOWN, Kind.DAMAGE_WHILE_RUNNING));
+        if (members.stream().allMatch(member -> member.software() == Software.BUILD)) {
+            kinds.add(Kind.DIVERGENCE);
+        }
+        for (Kind kind : kinds) {
+            Fault fault = new Fault(kind, target(kind), random.nextInt(Integer.MAX_VALUE));
+            steps.add(random.nextInt(steps.size() + 1), FaultStep.untilProgress(fault));
+        }
+    }
+
     private Kind kind() {
         if (random.nextInt(5) >= 2) {
             return oneOf(KINDS);
@@ -132,6 +148,11 @@ final class ScheduleGenerator {
         Target other = hasObserver() && oneIn(3) ? Target.OBSERVER : Target.FOLLOWER;
         return switch (kind) {
             case TRANSFER -> Target.LEADER;
+            case DIVERGENCE -> {
+                // The voters do not learn of a mismatch behind an observer master, so they publish no digests.
+                Target learner = options.contains(Option.OBSERVER_MASTERS) ? Target.FOLLOWER : other;
+                yield options.contains(Option.LINKS) && !oneIn(3) ? Target.LEADER : learner;
+            }
             case WIPE, CUT_FROM_LEADER -> other;
             case SLOW_DISK, STALLED_DISK -> oneOf(List.of(Target.ALL, Target.ALL, Target.LEADER, other));
             case KILL, DELAY -> oneOf(List.of(Target.ALL, Target.LEADER, Target.LEADER, other, other));
