@@ -165,7 +165,7 @@ class StateTransferTest {
         IOException failed = assertThrows(IOException.class, () -> sender.writeNext(OUTPUT));
 
         assertEquals(corrupt, failed.getCause());
-        assertEquals(1, reports.size());
+        assertEquals(2, reports.size(), "the failure, and the new start of the readable log");
     }
 
     @Test

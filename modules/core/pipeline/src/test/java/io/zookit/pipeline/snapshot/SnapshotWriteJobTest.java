@@ -17,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +44,15 @@ class SnapshotWriteJobTest {
 
     private SnapshotWriteJob writing(Map<String, Supplier<Object>> snapshots) {
         SnapshotStore store = of(SnapshotStore.class, snapshots);
-        Storage storage =
-                of(Storage.class, Map.of("snapshots", () -> store, "log", () -> of(TransactionLog.class, Map.of())));
+        Storage storage = of(
+                Storage.class,
+                Map.of(
+                        "inventory",
+                        Optional::empty,
+                        "snapshots",
+                        () -> store,
+                        "log",
+                        () -> of(TransactionLog.class, Map.of())));
         return new SnapshotWriteJob(
                 storage,
                 new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), statistics),
