@@ -3,6 +3,7 @@ package io.zookit.integrity;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
+import java.util.regex.Pattern;
 
 /**
  * A finding of the {@link IntegrityCheck}.
@@ -10,6 +11,9 @@ import java.io.IOException;
  * @param description names the file or value, and the problem
  */
 public record Damage(Cost cost, String description) {
+    private static final Pattern FAILED_CHANGE =
+            Pattern.compile("cannot (create|write|force|truncate|complete|rename|delete) ");
+
     /** What the damage costs, in ascending order. */
     public enum Cost {
         /** Other files hold the same information. */
@@ -22,6 +26,10 @@ public record Damage(Cost cost, String description) {
 
     /** Returns whether a failure shows damage, including a bad sector, rather than an error in the configuration. */
     public static boolean isShownBy(StorageException failure) {
+        // A failed write or fsync shows nothing about the stored data, and may hit all members at once.
+        if (FAILED_CHANGE.matcher(String.valueOf(failure.getMessage())).lookingAt()) {
+            return false;
+        }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             // Java exposes EIO only as text.
             if (cause instanceof IOException

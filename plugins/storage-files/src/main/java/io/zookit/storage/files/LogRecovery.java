@@ -79,9 +79,13 @@ final class LogRecovery {
         return new Found(List.copyOf(files), lastZxid);
     }
 
-    private void remove(Path path) throws IOException {
-        disk.delete(path);
-        disk.forceDirectory(directory);
+    private void remove(Path path) {
+        try {
+            disk.delete(path);
+            disk.forceDirectory(directory);
+        } catch (IOException e) {
+            throw DiskFailure.of("delete", path, e);
+        }
         repairs.add(path + ": removed the empty log file");
     }
 
@@ -151,9 +155,13 @@ final class LogRecovery {
         boolean isOurs = LogEnd.syncedOffset(file) != 0;
         // Data that survived only in the page cache is treated as durable from now on, so sync it before the header
         // records it as synced.
-        file.force();
-        if (end.isTorn() || (isOurs && length != cursor.offset())) {
-            cut(file, cursor.offset(), isOurs);
+        try {
+            file.force();
+            if (end.isTorn() || (isOurs && length != cursor.offset())) {
+                cut(file, cursor.offset(), isOurs);
+            }
+        } catch (IOException e) {
+            throw DiskFailure.of("write", path, e);
         }
         if (end.isTorn()) {
             repairs.add(path + ": truncated an unfinished write at offset " + cursor.offset() + " (" + cursor.problem()
