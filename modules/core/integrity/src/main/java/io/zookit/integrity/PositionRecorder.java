@@ -35,6 +35,14 @@ final class PositionRecorder {
         current.updateAndGet(position -> position.withUnconfirmed(unconfirmed));
     }
 
+    /** Durably marks the data as unconfirmed, so that a crash cannot turn the copy of a wrong leader into evidence. */
+    synchronized void copied() {
+        unconfirmed(true);
+        if (!saved.unconfirmed()) {
+            save();
+        }
+    }
+
     /** Records the durable end of the history. No truncation may be in progress. */
     void reached(long zxid) {
         String epoch = values.text(StoredValues.ACCEPTED_EPOCH);

@@ -46,7 +46,7 @@ final class TrackedLog implements TransactionLog {
                 data.get().position().epochEnded(previous);
             } else if (Zxid.epoch(zxid) != 0 && !data.get().values().isSynced()) {
                 // The leader is sending its whole log instead of a snapshot.
-                data.get().position().unconfirmed(true);
+                data.get().position().copied();
             }
         }
         appendedZxid = zxid;
@@ -59,7 +59,11 @@ final class TrackedLog implements TransactionLog {
 
     @Override
     public synchronized void retire(long committedZxid, long snapshotZxid) {
-        data.get().position().unconfirmed(snapshotZxid != 0);
+        if (snapshotZxid == 0) {
+            data.get().position().unconfirmed(false);
+        } else {
+            data.get().position().copied();
+        }
         shorten(snapshotZxid, () -> log().retire(committedZxid, snapshotZxid));
     }
 
