@@ -8,11 +8,15 @@ final class BlockScenario {
     static final long SEEDS = 100_000_000;
 
     private static final int SERVERS_PERCENT = 70;
+    private static final int REPAIR_SERVERS_PERCENT = 25;
 
     private BlockScenario() {}
 
     static boolean storesBlocks(SimulationOptions options, long serverId) {
         long seed = options.seed();
+        if (RepairScenario.isPartOf(options)) {
+            return new RandomStream(seed).named("blocks " + serverId).percent(REPAIR_SERVERS_PERCENT);
+        }
         return seed >= FIRST_SEED
                 && seed < FIRST_SEED + SEEDS
                 && new RandomStream(seed).named("blocks " + serverId).percent(SERVERS_PERCENT);

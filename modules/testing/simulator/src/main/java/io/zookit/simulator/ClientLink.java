@@ -122,10 +122,17 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
             bytes.duplicate().get(copy);
             line.send(false, new ClientFrame.Raw(copy));
         } else if (StalledReaders.reads(client)) {
-            codec.replies(bytes.duplicate(), frame -> line.send(false, frame));
+            codec.replies(bytes.duplicate(), this::respond);
         } else {
             unreadBytes += bytes.remaining();
         }
+    }
+
+    private void respond(ClientFrame frame) {
+        if (frame instanceof ClientFrame.Connected || frame instanceof ClientFrame.Reply) {
+            process.repair().requireTrust("responds to a client");
+        }
+        line.send(false, frame);
     }
 
     @Override

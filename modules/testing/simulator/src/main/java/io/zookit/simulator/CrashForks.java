@@ -63,7 +63,7 @@ final class CrashForks {
             throw new Violation("I8", "after a loss of power server " + server.id() + " has " + epochs);
         }
         ServerProcess process = server.process();
-        if (process != null && left.lastZxid() < process.promisedZxid()) {
+        if (process != null && left.lastZxid() < process.promisedZxid() && !left.awaitsRepair()) {
             throw server.breaks(
                     "I8",
                     "reported " + Zxid.text(process.promisedZxid()) + " as durable, and a loss of power leaves "

@@ -56,6 +56,7 @@ final class ElectionLinks implements MemberLinks.Votes {
             process.enter(() -> {
                 if (links.get(peer) == this) {
                     world.trace(server.id(), "vote", peer, vote.leader());
+                    process.repair().voteReceived(peer, vote);
                     process.node().voteReceived(peer, server.isDeaf() ? withoutData(vote) : vote);
                 }
             });
@@ -84,6 +85,9 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     @Override
     public void send(long peer, ElectionNotification vote) {
+        if (vote.leader() > 0) {
+            process.repair().requireTrust("votes");
+        }
         Link link = links.get(peer);
         if (link != null) {
             link.connection.send(link.dialer, world.options.encoded() ? Messages.copy(vote) : vote);

@@ -132,6 +132,7 @@ final class Nemesis {
                 && victim.isUp()
                 && world.servers.stream()
                         .allMatch(server -> !server.hasLostData()
+                                && !server.isWrong()
                                 && server.storage().epochs().current() > 0);
     }
 

@@ -126,6 +126,9 @@ final class ObservedReplica implements EnsembleReplica {
     @Override
     public void roleChanged(Role role, long epoch) {
         trace("role " + role, epoch, 0);
+        if (role != Role.LOOKING) {
+            process.repair().requireTrust("serves");
+        }
         if (role == Role.LEADING) {
             world.checkers.leads(server, epoch, world.agenda.nowMicros());
         }
@@ -232,7 +235,7 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public Map<String, String> initialAttributes() {
-        return KeeperScenario.isPartOf(world.options) ? shipped.initialAttributes() : Map.of();
+        return world.exchangesAttributes() ? shipped.initialAttributes() : Map.of();
     }
 
     @Override
@@ -253,5 +256,19 @@ final class ObservedReplica implements EnsembleReplica {
     @Override
     public void dataIncomplete() {
         shipped.dataIncomplete();
+    }
+
+    @Override
+    public boolean maySetDataAside() {
+        boolean allowed = shipped.maySetDataAside();
+        if (!allowed) {
+            trace("postpones its repair", 0, 0);
+        }
+        return allowed;
+    }
+
+    @Override
+    public void setDataAside() {
+        process.repair().setAside(shipped::setDataAside);
     }
 }

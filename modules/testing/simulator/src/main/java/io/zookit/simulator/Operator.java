@@ -4,6 +4,7 @@ import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.zab.membership.Membership;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -49,7 +50,12 @@ final class Operator {
         if (process == null || world.network.isBlocked(machine, server.machine())) {
             return;
         }
-        String members = Ensemble.membership(wanted()).text();
+        Membership next = Ensemble.membership(wanted());
+        if (RepairScenario.tampers(world.options)
+                && (next.voters().size() < RepairScenario.VOTERS_MIN || !RepairScenario.isAtFullStrength(world))) {
+            return;
+        }
+        String members = next.text();
         Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
         connection.setDialerEndpoint(new Request(connection, members));
         process.enter(() -> process.replica().accept(Access.OPERATOR, connection));

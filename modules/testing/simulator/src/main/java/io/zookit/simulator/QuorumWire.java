@@ -228,6 +228,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     }
 
     private void put(QuorumMessage message) {
+        process.repair().requireTrust("sends a quorum message");
         if (message instanceof QuorumMessage.Proposal) {
             world.checkers.dispatch(checker -> checker.sends(server, name, message));
         }

@@ -1,7 +1,5 @@
 package io.zookit.simulator;
 
-import io.zookit.integrity.DataRepair;
-import io.zookit.integrity.IntegrityOptions;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.pipeline.Pipeline;
@@ -67,7 +65,7 @@ final class Replica {
                 transport,
                 process.member(),
                 process.plugin(),
-                new DataRepair(process.plugin(), null, new IntegrityOptions(0, true, false)),
+                process.repair().data(),
                 expiry,
                 List.of(access),
                 List.of(access),
@@ -84,7 +82,10 @@ final class Replica {
                 new RecoveryProgress(),
                 this::failed,
                 AuditLog.off());
-        pipeline = new Pipeline(parts, ReplicaOptions.of(world.options));
+        pipeline = new Pipeline(parts, ReplicaOptions.of(world.options, server.id()));
+        if (process.storage().awaitsRepair()) {
+            process.storage().replaced();
+        }
         reportedZxid = process.storage().snapshotZxid();
         newestZxid = process.storage().lastZxid();
         unreported.addAll(process.storage().after(reportedZxid));
@@ -155,6 +156,7 @@ final class Replica {
         StoredDataView storage = process.storage();
         long snapshotZxid = storage.snapshotZxid();
         newestZxid = storage.lastZxid();
+        server.wrong(DivergenceInjector.isWrong(process));
         if (storage.loggedZxid() <= snapshotZxid) {
             unreported.clear();
             reportedZxid = snapshotZxid;

@@ -39,7 +39,7 @@ final class ReplicaOptions {
         return GatewayScenario.isPartOf(options) ? 2_048 << (int) (options.seed() % 7) : CHANGES_BYTES_MAX;
     }
 
-    static PipelineOptions of(SimulationOptions options) {
+    static PipelineOptions of(SimulationOptions options, long serverId) {
         return new PipelineOptions(
                 REQUESTS,
                 TRANSACTIONS,
@@ -63,6 +63,8 @@ final class ReplicaOptions {
                 Deployment.of(options).ensembleOptions(),
                 Limits.none().withGateways(new GatewayTrust(List.of(Access.identity(GatewayScenario.TRUSTED)), false)),
                 Set.of(),
-                new ServerDescription("simulated", Machine.UNKNOWN));
+                new ServerDescription(
+                        "simulated",
+                        RepairScenario.isPartOf(options) ? new SimulatedMachine(serverId) : Machine.UNKNOWN));
     }
 }

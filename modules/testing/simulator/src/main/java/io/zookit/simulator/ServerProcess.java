@@ -35,6 +35,7 @@ final class ServerProcess implements StorageListener {
     private final SimulatedServer server;
     private final RandomStream chance;
     private final SteppedThreads storageThreads = new SteppedThreads();
+    private final ObservedRepair repair;
     private final StoredDataView storage;
     private final WitnessedStorage plugin;
     private final DiskThread disk;
@@ -72,8 +73,12 @@ final class ServerProcess implements StorageListener {
         this.server = server;
         this.chance = chance;
         SimulationOptions options = world.options;
-        Storage opened = server.openStorage(chance.named("storage"), storageThreads);
+        repair = new ObservedRepair(world, server, this, server.site(chance.named("storage"), storageThreads));
+        Storage opened = repair.storage();
         storage = new StoredDataView(opened);
+        if (server.isTampered()) {
+            storage.skipHistory();
+        }
         server.settle(storage);
         plugin = new WitnessedStorage(opened, storage, this);
         disk = new DiskThread(world.agenda, chance.named("disk"), options.syncMicros(), server.disk(), this);
@@ -168,6 +173,10 @@ final class ServerProcess implements StorageListener {
     /** Called when all file calls of a task have reached the disk. */
     void settled() {
         server.settle(storage);
+    }
+
+    ObservedRepair repair() {
+        return repair;
     }
 
     DiskThread disk() {

@@ -41,7 +41,15 @@ final class SimulatedConsensus extends EnsembleMember {
 
     @Override
     public void start(Replica started, long lastZxid) {
-        super.start(new ObservedReplica(world, server, process, (EnsembleReplica) started), lastZxid);
+        ObservedReplica replica = new ObservedReplica(world, server, process, (EnsembleReplica) started);
+        process.repair().start(replica::takeSnapshot);
+        super.start(replica, lastZxid);
+    }
+
+    @Override
+    public void dataDiverged() {
+        process.repair().diverged();
+        super.dataDiverged();
     }
 
     @Override
@@ -89,8 +97,7 @@ final class SimulatedConsensus extends EnsembleMember {
 
     @Override
     public void publishAttributes(Map<String, String> attributes) {
-        // Attributes cause additional messages, which would change the traces of recorded seeds.
-        if (KeeperScenario.isPartOf(world.options)) {
+        if (world.exchangesAttributes()) {
             super.publishAttributes(attributes);
         }
     }

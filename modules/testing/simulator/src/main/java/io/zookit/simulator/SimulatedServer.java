@@ -1,9 +1,11 @@
 package io.zookit.simulator;
 
 import io.zookit.ensemble.MissingData;
+import io.zookit.integrity.StoredValues;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
+import io.zookit.simulator.storage.SimulatedSite;
 import io.zookit.simulator.storage.Storages;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
@@ -51,8 +53,13 @@ final class SimulatedServer implements ServerView {
     private boolean wiped;
     private final EmptyStartDeclaration missingData;
     private boolean deaf;
+    private boolean wrong;
+    private long noRoomUntilMicros;
 
-    /** The data that the server had before it was wiped. Kept until the server has caught up. */
+    /** The {@linkplain SimulatedSite generation} whose files were damaged or have diverged, or -1. */
+    private int tamperedGeneration = -1;
+
+    /** The data that the server had before it was wiped or damaged. Kept until the server has caught up. */
     private @Nullable StoredDataView lost;
 
     SimulatedServer(World world, long id) {
@@ -63,7 +70,7 @@ final class SimulatedServer implements ServerView {
         missingData = new EmptyStartDeclaration(world, this);
         RandomStream storage = world.chance.named("storage " + id);
         storageId = BlockScenario.storesBlocks(world.options, id) ? Storages.BLOCKS : storage.of(world.storages.ids());
-        keepsOlderLog = storage.percent(OLDER_LOG_PERCENT);
+        keepsOlderLog = storage.percent(OLDER_LOG_PERCENT) && !RepairScenario.tampers(world.options);
         storagePace = storage.coin() ? 1 : FAST_PACE;
         world.trace(id, "stores by " + storageId, 0, 0);
         clock = new SkewedClock(
@@ -109,10 +116,13 @@ final class SimulatedServer implements ServerView {
             return;
         }
         process = started;
+        wrong = DivergenceInjector.isWrong(started);
         found = null;
         world.checkers.dispatch(checker -> checker.started(this));
         started.start();
-        startTwice();
+        if (!isTampered()) {
+            startTwice();
+        }
     }
 
     /** Checks that two further attempts to open the directory in use are both rejected. */
@@ -147,11 +157,73 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** Opens the storage for a process. */
-    Storage openStorage(RandomStream dice, SteppedThreads threads) {
-        Storage storage = newStorage(disk, dice, threads);
-        storage.open();
-        return storage;
+    /** Returns the place of the storage for a process. */
+    SimulatedSite site(RandomStream dice, SteppedThreads threads) {
+        return new SimulatedSite(disk, () -> newStorage(disk, dice, threads), this::hasRoom);
+    }
+
+    /** Returns whether the disk has room for a repair. */
+    boolean hasRoom() {
+        return world.agenda.nowMicros() >= noRoomUntilMicros;
+    }
+
+    void lackRoomFor(long micros) {
+        noRoomUntilMicros = world.agenda.nowMicros() + micros;
+    }
+
+    /** Returns whether the current files were damaged or have been found to diverge. */
+    boolean isTampered() {
+        return isTampered(disk);
+    }
+
+    private boolean isTampered(SimulatedDisk files) {
+        return tamperedGeneration >= 0 && tamperedGeneration == SimulatedSite.generation(files);
+    }
+
+    /** Returns whether the server's tree has the znode of the {@link DivergenceInjector}. */
+    boolean isWrong() {
+        return wrong;
+    }
+
+    void wrong(boolean wrong) {
+        this.wrong = wrong;
+    }
+
+    /** Gives a stopped server a damaged copy of its disk. */
+    void replaceDisk(SimulatedDisk damaged) {
+        StoredDataView before = storage();
+        disk = damaged;
+        found = null;
+        tamperedGeneration = SimulatedSite.generation(disk);
+        if (storage().isUnsynced()) {
+            lost = before;
+            wiped = true;
+        }
+        if (!storage().value(StoredValues.MEMBERSHIP).equals(before.value(StoredValues.MEMBERSHIP))) {
+            throw breaks("I37", "has lost its membership");
+        }
+    }
+
+    /** Damages a file of the running server. */
+    void overwrite(Path file, byte[] content) {
+        disk.content(file, content);
+        tamperedGeneration = SimulatedSite.generation(disk);
+    }
+
+    /** Records that the running server has found its data to diverge. */
+    void distrustsData() {
+        tamperedGeneration = SimulatedSite.generation(disk);
+        lost = storage();
+        wiped = true;
+    }
+
+    /** Records that the running server is about to set its data aside. */
+    void setsDataAside() {
+        if (lost == storage()) {
+            lost = storage().copy();
+        }
+        missingData.isOver();
+        world.checkers.dispatch(checker -> checker.setsDataAside(this));
     }
 
     /**
@@ -166,6 +238,9 @@ final class SimulatedServer implements ServerView {
 
     /** Determines how much data would survive power loss, once all storage calls have reached the disk. */
     void settle(StoredDataView data) {
+        if (data.awaitsRepair()) {
+            return;
+        }
         data.durable(
                 disk.isForced()
                         ? data.lastZxid()
@@ -225,6 +300,7 @@ final class SimulatedServer implements ServerView {
         missingData.isOver();
         disk = new SimulatedDisk();
         found = null;
+        tamperedGeneration = -1;
         world.checkers.dispatch(checker -> checker.wiped(this));
     }
 
@@ -288,8 +364,19 @@ final class SimulatedServer implements ServerView {
 
     /** Returns the data that startup would recover from a disk, using an unmutated storage implementation. */
     private StoredDataView recovered(SimulatedDisk after, String who) {
+        return recovered(after, who, isTampered(after));
+    }
+
+    /** Returns the data that startup would recover from a disk with the described damage. */
+    StoredDataView recoveredFromDamage(SimulatedDisk damaged, String damage) {
+        return recovered(damaged, "after " + damage + " server " + id, true);
+    }
+
+    private StoredDataView recovered(SimulatedDisk after, String who, boolean tampered) {
         try {
-            StoredDataView data = read(world.soundStorages, after);
+            StoredDataView data = RepairScenario.isPartOf(world.options)
+                    ? readChecked(after, who, tampered)
+                    : read(world.soundStorages, after);
             data.durable(data.lastZxid());
             return data;
         } catch (StorageException e) {
@@ -297,9 +384,24 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    private StoredDataView read(Storages storages, SimulatedDisk after) {
+    private StoredDataView readChecked(SimulatedDisk after, String who, boolean tampered) {
+        SimulatedSite site = new SimulatedSite(after, () -> offlineStorage(world.soundStorages, after), this::hasRoom);
+        StoredDataView data = StoredDataView.afterStart(ObservedRepair.recover(world, site));
+        if (tampered) {
+            data.skipHistory();
+        } else if (data.awaitsRepair()) {
+            throw new Violation("I35", who + " distrusts files that were not tampered with");
+        }
+        return data;
+    }
+
+    private Storage offlineStorage(Storages storages, SimulatedDisk after) {
         StorageClock still = new StorageClock(clock, 0);
-        Storage storage = storages.create(storageId, after, still, new SplittableRandom(id), new SteppedThreads());
+        return storages.create(storageId, after, still, new SplittableRandom(id), new SteppedThreads());
+    }
+
+    private StoredDataView read(Storages storages, SimulatedDisk after) {
+        Storage storage = offlineStorage(storages, after);
         storage.open();
         return StoredDataView.afterStart(storage);
     }
@@ -313,7 +415,7 @@ final class SimulatedServer implements ServerView {
     void damage(CrashMode mode, RandomStream dice) {
         SimulatedDisk left = mode.leaves(disk, dice);
         List<Path> files = left.files();
-        if (files.isEmpty()) {
+        if (files.isEmpty() || tamperedGeneration >= 0) {
             return;
         }
         Path file = dice.of(files);

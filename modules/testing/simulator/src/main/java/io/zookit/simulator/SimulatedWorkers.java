@@ -50,6 +50,8 @@ final class SimulatedWorkers implements Workers {
     @Override
     public Worker begin(String role, Job job) {
         Steps steps = new Steps(job, WRITING_ROLES.contains(role));
+        // Periodic purging needs an inventory, which a simulated storage lacks.
+        steps.over = role.equals("purge");
         steps.wake();
         return steps;
     }

@@ -48,6 +48,7 @@ public final class Simulation {
     private final MajorityLoss majorityLoss;
     private final Failovers failovers;
     private final KeeperScenario keeper;
+    private final RepairScenario repairs;
     private boolean majorityLost;
     private long steps;
 
@@ -68,6 +69,7 @@ public final class Simulation {
         majorityLoss = new MajorityLoss(world);
         failovers = new Failovers(world);
         keeper = new KeeperScenario(world);
+        repairs = new RepairScenario(world);
     }
 
     /**
@@ -94,11 +96,18 @@ public final class Simulation {
             nemesis.stop();
             operator.stop();
             heal();
-            loseLeader();
-            flap();
-            rest();
-            checkAvailability();
-            loseMajority();
+            awaitRepairs();
+            if (world.servers.stream().anyMatch(SimulatedServer::isWrong)) {
+                // The remaining scenarios assume that no member leaves its role by itself.
+                world.trace(0, "undecided divergence", 0, 0);
+                rest();
+            } else {
+                loseLeader();
+                flap();
+                rest();
+                checkAvailability();
+                loseMajority();
+            }
             ledger.checkHistories();
         } catch (Violation violation) {
             throw new SimulationFailure(options, steps, violation);
@@ -148,6 +157,7 @@ public final class Simulation {
         follower.start();
         recipes.start();
         keeper.start();
+        repairs.start();
         while (steps < options.steps()) {
             step();
         }
@@ -164,6 +174,22 @@ public final class Simulation {
                                 + world.servers.stream().map(this::state).toList());
             }
             step();
+        }
+    }
+
+    /** Waits until the ensemble is at full strength (L19). Only a write reveals a wrong snapshot. */
+    private void awaitRepairs() {
+        if (!RepairScenario.tampers(options)) {
+            return;
+        }
+        new Availability(world, this::runUntil).writeOnEveryMember(this::members, SERVING_MICROS_MAX);
+        if (!runUntil(() -> allServe() && !repairs.awaitsRepair(members()), SERVING_MICROS_MAX)) {
+            throw new Violation(
+                    "L19",
+                    "a member is not repaired: "
+                            + world.servers.stream()
+                                    .map(server -> state(server) + (server.isWrong() ? " with wrong data" : ""))
+                                    .toList());
         }
     }
 
@@ -231,7 +257,7 @@ public final class Simulation {
 
     /** In some runs, wipes a majority of the voters and checks that the data is recovered nevertheless (L8). */
     private void loseMajority() {
-        if (!majorityLoss.happens()) {
+        if (RepairScenario.tampers(options) || !majorityLoss.happens()) {
             return;
         }
         majorityLost = true;

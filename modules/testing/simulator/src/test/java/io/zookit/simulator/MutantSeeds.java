@@ -1,6 +1,7 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.Availability.SingleFault;
+import io.zookit.simulator.RepairScenario.Tampering;
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.mistake.AvailabilityMistakes;
 import io.zookit.simulator.mistake.GatewayMistakes;
@@ -9,6 +10,7 @@ import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.MistakenServers.Found;
 import io.zookit.simulator.mistake.Mutant;
 import io.zookit.simulator.mistake.RecipeMistakes;
+import io.zookit.simulator.mistake.RepairMistakes;
 import io.zookit.simulator.mistake.StorageMistakes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,8 +84,9 @@ public final class MutantSeeds {
 
     /** Returns the first seeds, from the given one, whose options can reveal a mutant. */
     static LongStream candidates(Mutant mutant, long from, int count) {
-        long first =
-                GatewayMistakes.has(mutant) ? GatewayScenario.FIRST_SEED + from % (GatewayScenario.SEEDS / 2) : from;
+        long first = GatewayMistakes.has(mutant)
+                ? GatewayScenario.FIRST_SEED + from % (GatewayScenario.SEEDS / 2)
+                : RepairMistakes.has(mutant) ? RepairScenario.FIRST_SEED + from % (RepairScenario.SEEDS / 2) : from;
         return LongStream.iterate(Math.max(first, firstSeed(mutant)), seed -> seed + 1)
                 .filter(seed -> mayReveal(mutant, SimulationOptions.of(seed, STEPS)))
                 .limit(count);
@@ -104,7 +107,14 @@ public final class MutantSeeds {
         boolean dataLost = options.faults().contains(Fault.WIPE);
         Deployment deployment = Deployment.of(options);
         SingleFault fault = Availability.faultOf(options);
+        Tampering tampering = RepairScenario.tampering(options);
         return switch (mutant) {
+            case LOG_NOT_COMPARED_WITH_THE_DURABLE_POSITION, SCRUBBER_WRITES_NO_SNAPSHOT ->
+                tampering == Tampering.FILE_DAMAGE;
+            case REPAIR_LOSES_THE_MEMBERSHIP ->
+                tampering == Tampering.FILE_DAMAGE && options.faults().contains(Fault.RECONFIG);
+            case DIVERGENCE_DECIDED_WITHOUT_A_QUORUM, LEADER_EXEMPT_FROM_DIVERGENCE ->
+                tampering == Tampering.DIVERGENCE && !deployment.isMixed();
             case COMMIT_OVERTAKES_SYNC,
                     CUMULATIVE_COMMIT_TO_APACHE,
                     CUMULATIVE_ACK_TO_APACHE,

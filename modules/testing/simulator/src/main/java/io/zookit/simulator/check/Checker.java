@@ -63,6 +63,9 @@ public interface Checker {
     /** A server has lost all its data. */
     default void wiped(ServerView server) {}
 
+    /** A server replaces data that it cannot trust with an empty history. */
+    default void setsDataAside(ServerView server) {}
+
     /** A server was started from its disk. */
     default void started(ServerView server) {}
 

@@ -44,6 +44,11 @@ final class CommitFloorChecker implements Checker {
     }
 
     @Override
+    public void setsDataAside(ServerView server) {
+        wiped(server);
+    }
+
+    @Override
     public void givesUpAfter(ServerView server, long zxid) {
         long floor = applied.getOrDefault(server.id(), 0L);
         if (floor < firstWriteZxid) {

@@ -18,7 +18,14 @@ public final class CommittedHistory {
     private final List<Long> digests = new ArrayList<>();
     private final Map<Long, Integer> indexes = new HashMap<>();
 
+    private boolean comparesDigests = true;
+
     CommittedHistory() {}
+
+    /** Turns off I13, for a run that makes servers diverge. */
+    public void ignoreDigests() {
+        comparesDigests = false;
+    }
 
     /** Returns a view of all transactions, oldest first. */
     public List<StoredTxn> txns() {
@@ -70,7 +77,7 @@ public final class CommittedHistory {
         if (!Arrays.equals(txns.get(index).record(), txn.record())) {
             throw new Violation("I3", who(server, txn) + " with other content than others did");
         }
-        if (digests.get(index) != digest) {
+        if (comparesDigests && digests.get(index) != digest) {
             throw new Violation("I13", who(server, txn) + " and has another state than others had then");
         }
         return false;
@@ -95,7 +102,7 @@ public final class CommittedHistory {
         if (index == null && zxid != 0) {
             throw server.breaks("I10", "has a snapshot of " + hex(zxid) + ", which never counted");
         }
-        if (index != null && digests.get(index) != digest) {
+        if (comparesDigests && index != null && digests.get(index) != digest) {
             throw server.breaks(
                     "I13", "has a snapshot of " + hex(zxid) + " with another state than the others had then");
         }

@@ -25,9 +25,6 @@ public final class Storages {
     /** Selects the {@code mapdb} plugin with block snapshots. It is not one of the {@link #ids}. */
     public static final String BLOCKS = "mapdb blocks";
 
-    private static final Path DATA = Path.of("/data");
-    private static final Path LOG = Path.of("/log");
-
     private final Map<String, Shipped> shipped = new TreeMap<>();
 
     private record Shipped(DiskStorageProvider provider, Settings settings) {}
@@ -70,7 +67,17 @@ public final class Storages {
         if (wanted == null) {
             throw new IllegalArgumentException("there is no storage " + id);
         }
-        return wanted.provider().create(new Surroundings(wanted.settings(), clock, random, threads, DATA, LOG), disk);
+        int generation = SimulatedSite.generation(disk);
+        return wanted.provider()
+                .create(
+                        new Surroundings(
+                                wanted.settings(),
+                                clock,
+                                random,
+                                threads,
+                                SimulatedSite.dataDirectory(generation),
+                                SimulatedSite.logDirectory(generation)),
+                        disk);
     }
 
     /** The plugin's context. */

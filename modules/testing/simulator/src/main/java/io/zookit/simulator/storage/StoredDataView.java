@@ -4,6 +4,7 @@ import io.zookit.ensemble.StoredHistory;
 import io.zookit.ensemble.StoredMembership;
 import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
@@ -29,6 +30,7 @@ public final class StoredDataView {
     private @Nullable Epochs epochs;
     private long snapshotZxid;
     private long durableZxid;
+    private boolean skipsHistory;
 
     /** @param storage an open storage */
     public StoredDataView(Storage storage) {
@@ -59,6 +61,48 @@ public final class StoredDataView {
         state();
     }
 
+    /** Restricts the view to the log that a restart needs, because older files may be damaged. */
+    public void skipHistory() {
+        skipsHistory = true;
+    }
+
+    /** Forgets the cached data, because a repair has replaced the storage. */
+    public void replaced() {
+        txns = null;
+        epochs = null;
+        skipsHistory = false;
+        snapshotZxid = history.newestSnapshot();
+        durableZxid = 0;
+    }
+
+    /** Returns a view whose {@link #holds} and {@link #isDurable} stay valid after the storage is replaced. */
+    public StoredDataView copy() {
+        StoredDataView copy = new StoredDataView(storage);
+        copy.txns = List.copyOf(txns());
+        copy.durableZxid = durableZxid;
+        return copy;
+    }
+
+    /** Returns the zxid of the newest snapshot that can be read, or 0. */
+    public long validSnapshotZxid() {
+        return storage.snapshots().zxids().stream()
+                .filter(zxid -> SnapshotStore.verify(storage.snapshots(), zxid, () -> {})
+                        .isEmpty())
+                .findFirst()
+                .orElse(0L);
+    }
+
+    /** Returns a stored value, or an empty string. */
+    public String value(String name) {
+        byte[] value = storage.values().get(name);
+        return value == null ? "" : new String(value, StandardCharsets.UTF_8).strip();
+    }
+
+    /** Returns whether the server cannot trust its data, and has not set it aside yet. */
+    public boolean awaitsRepair() {
+        return history.unsynced() == Unsynced.DAMAGED;
+    }
+
     /** The epochs as they were last saved. */
     public Epochs epochs() {
         Epochs known = epochs;
@@ -69,9 +113,9 @@ public final class StoredDataView {
         return known;
     }
 
-    /** Returns whether the synchronization of an empty server was started but not completed. */
+    /** Returns whether the server is marked as having incomplete or untrusted data. */
     public boolean isUnsynced() {
-        return history.unsynced() == Unsynced.YES;
+        return history.unsynced() == Unsynced.YES || awaitsRepair();
     }
 
     /**
@@ -121,7 +165,7 @@ public final class StoredDataView {
         List<StoredTxn> known = txns;
         if (known == null) {
             known = new ArrayList<>();
-            long first = storage.log().unbrokenFrom();
+            long first = skipsHistory ? validSnapshotZxid() + 1 : storage.log().unbrokenFrom();
             if (first != 0) {
                 read(first - 1, known);
             }
@@ -167,7 +211,7 @@ public final class StoredDataView {
 
     /** Whether there is a transaction in the log with exactly these bytes, or a snapshot that may hold it. */
     public boolean holds(StoredTxn txn) {
-        if (txns == null) {
+        if (txns == null && !skipsHistory) {
             return isInLog(txn) || snapshotZxid >= txn.zxid();
         }
         int next = indexAfter(txn.zxid());

@@ -17,15 +17,26 @@ final class EditedServer extends ClassLoader {
 
     /** For each module that is edited the packages that know it. */
     private static final Map<String, List<String>> ANEW = Map.of(
-            "client", List.of("io.zookit.client.", "io.zookit.recipes.", SIMULATOR),
-            "relay", List.of("io.zookit.relay.", SIMULATOR),
-            "recipes", List.of("io.zookit.recipes.", SIMULATOR),
-            "tree", List.of("io.zookit.tree.", OPERATION, MONITORING, PIPELINE, SIMULATOR),
-            "operation", List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR),
-            "pipeline", List.of(PIPELINE, SIMULATOR),
-            "protocol-keeper", List.of("io.zookit.protocol.keeper."),
-            "zab", List.of("io.zookit.zab.", "io.zookit.ensemble.", SIMULATOR),
-            "ensemble", List.of("io.zookit.ensemble.", SIMULATOR));
+            "client",
+            List.of("io.zookit.client.", "io.zookit.recipes.", SIMULATOR),
+            "relay",
+            List.of("io.zookit.relay.", SIMULATOR),
+            "recipes",
+            List.of("io.zookit.recipes.", SIMULATOR),
+            "tree",
+            List.of("io.zookit.tree.", OPERATION, MONITORING, PIPELINE, SIMULATOR),
+            "operation",
+            List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR),
+            "integrity",
+            List.of("io.zookit.integrity.", PIPELINE, SIMULATOR),
+            "pipeline",
+            List.of(PIPELINE, SIMULATOR),
+            "protocol-keeper",
+            List.of("io.zookit.protocol.keeper."),
+            "zab",
+            List.of("io.zookit.zab.", "io.zookit.ensemble.", SIMULATOR),
+            "ensemble",
+            List.of("io.zookit.ensemble.", SIMULATOR));
 
     private final Map<String, byte[]> edited;
     private final List<String> anew;

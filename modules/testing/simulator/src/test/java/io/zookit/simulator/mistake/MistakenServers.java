@@ -63,6 +63,7 @@ public final class MistakenServers {
         edits.addAll(KeeperMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(AvailabilityMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(GatewayMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(RepairMistakes.edits().getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

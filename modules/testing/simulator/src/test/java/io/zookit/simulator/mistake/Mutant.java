@@ -252,4 +252,31 @@ public enum Mutant {
     FORWARDED_CLIENT_HAS_THE_GATEWAYS_IDENTITY,
     /** A member executes a resent write although it may have discarded its outcome. */
     MOVE_TAKES_AN_UNKNOWN_WRITE_FOR_UNEXECUTED,
+
+    // Damage and repair.
+    /** A server accepts a log that ends before a zxid that was durable. */
+    LOG_NOT_COMPARED_WITH_THE_DURABLE_POSITION,
+
+    /** A member with damaged data votes for itself. */
+    DAMAGED_MEMBER_VOTES,
+    /** A damaged member sets its data aside as soon as one server reports a leader. */
+    SET_ASIDE_WITHOUT_A_QUORUM,
+    /** A damaged member sets its data aside although a copy would not fit. */
+    SET_ASIDE_WITHOUT_ROOM,
+    /** A repair resets the accepted epoch. */
+    REPAIR_LOSES_THE_ACCEPTED_EPOCH,
+    /** A damaged member falls back to the configured membership. */
+    REPAIR_LOSES_THE_MEMBERSHIP,
+    /** A member that has set its data aside counts as synchronized. */
+    REPAIR_LEAVES_NO_SYNC_MARK,
+    /** One member with another digest makes a member give up its data. */
+    DIVERGENCE_DECIDED_WITHOUT_A_QUORUM,
+    /** A leader ignores a quorum with another digest. */
+    LEADER_EXEMPT_FROM_DIVERGENCE,
+    /** The saved commit floor includes transactions that the local disk lacks. */
+    COMMIT_FLOOR_AHEAD_OF_THE_LOG,
+    /** The recorded position includes a transaction that is not durable. */
+    POSITION_AHEAD_OF_THE_LOG,
+    /** The background check finds a damaged file, and does not replace it. */
+    SCRUBBER_WRITES_NO_SNAPSHOT,
 }

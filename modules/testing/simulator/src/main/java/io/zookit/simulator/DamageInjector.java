@@ -1,0 +1,152 @@
+package io.zookit.simulator;
+
+import io.zookit.model.Zxid;
+import io.zookit.simulator.storage.FileDamage;
+import io.zookit.simulator.storage.SimulatedSite;
+import io.zookit.simulator.storage.StoredDataView;
+import io.zookit.simulator.storage.StoredTxn;
+import io.zookit.simulator.world.RandomStream;
+import io.zookit.tck.SimulatedDisk;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Damages the files of a server. Checks invariant I34: the server then either distrusts its data or recovers all of
+ * it. Damage that is documented as undetectable is not injected.
+ */
+final class DamageInjector {
+    private static final List<String> FILE_KINDS = List.of("log", "snapshot", "");
+    private static final int HEX = 16;
+    private static final int POSITION_FIXED_FIELDS = 4;
+
+    private final World world;
+    private final RandomStream chance;
+
+    /** The content of each file when it was first seen, by server id and path. */
+    private final Map<String, byte[]> olderCopies = new HashMap<>();
+
+    DamageInjector(World world) {
+        this.world = world;
+        chance = world.chance.named("file damage");
+    }
+
+    /** Saves a copy of each new file of a server. */
+    void copyFiles(SimulatedServer server) {
+        for (Path file : SimulatedSite.files(server.disk())) {
+            olderCopies.putIfAbsent(
+                    key(server, file), server.disk().content(file).clone());
+        }
+    }
+
+    private static String key(SimulatedServer server, Path file) {
+        return server.id() + ":" + file;
+    }
+
+    /** Checks the deletion of each log file on a copy of the disk, because random damage rarely removes the end of an epoch. */
+    void checkDeletions(SimulatedServer server) {
+        for (Path file : files(server.disk(), "log")) {
+            SimulatedDisk damaged = server.disk().afterKill();
+            FileDamage.DELETION.apply(damaged, file, new byte[0], chance);
+            String what = "the deletion of " + file;
+            if (losesUnrecordedWrites(server, server.storage(), server.recoveredFromDamage(damaged, what), what)) {
+                world.trace(server.id(), "undetectable deletion", 0, 0);
+            }
+        }
+    }
+
+    /** Corrupts the newest snapshot of a running server, if an older one and the log can replace it. */
+    static void corruptSnapshot(SimulatedServer server, RandomStream chance) {
+        SimulatedDisk copy = server.disk().afterKill();
+        String suffix = Long.toHexString(server.storage().snapshotZxid());
+        for (Path file : files(copy, "snapshot")) {
+            if (file.toString().endsWith(suffix) && server.disk().files().contains(file)) {
+                FileDamage.FLIP.apply(copy, file, new byte[0], chance);
+                byte[] corrupt = copy.content(file);
+                if (!server.recoveredFromDamage(copy, "FLIP of " + file).awaitsRepair()) {
+                    server.overwrite(file, corrupt);
+                }
+                return;
+            }
+        }
+    }
+
+    private static List<Path> files(SimulatedDisk disk, String prefix) {
+        return SimulatedSite.files(disk).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix) && disk.content(file).length > 0)
+                .toList();
+    }
+
+    /** Damages a random file of a stopped server. */
+    void inject(SimulatedServer server) {
+
+        SimulatedDisk damaged = server.disk().afterKill();
+        List<Path> files = files(damaged, chance.of(FILE_KINDS));
+        if (files.isEmpty()) {
+            return;
+        }
+        Path file = chance.of(files);
+        FileDamage damage = chance.of(List.of(FileDamage.values()));
+        damage.apply(damaged, file, olderCopies.getOrDefault(key(server, file), new byte[0]), chance);
+        String what = damage + " of " + file;
+        world.trace.log("server " + server.id() + ": " + what);
+        StoredDataView before = server.storage();
+        StoredDataView after = server.recoveredFromDamage(damaged.afterKill(), what);
+        if ((file.toString().endsWith("Epoch") && losesEpoch(before, after))
+                || losesUnrecordedWrites(server, before, after, what)) {
+            world.trace(server.id(), "undetectable damage", 0, 0);
+            return;
+        }
+        world.trace(server.id(), "damage " + damage, 0, 0);
+        server.replaceDisk(damaged);
+    }
+
+    /** Returns whether an epoch has become another plausible number, or the only record of the accepted one is gone. */
+    private static boolean losesEpoch(StoredDataView before, StoredDataView after) {
+        return after.awaitsRepair()
+                ? after.epochs().accepted() != before.epochs().accepted()
+                : !after.epochs().equals(before.epochs());
+    }
+
+    /** Returns whether transactions are missing unnoticed. It is a violation if a stored value shows that one of them was durable. */
+    private boolean losesUnrecordedWrites(
+            SimulatedServer server, StoredDataView before, StoredDataView after, String what) {
+        if (after.awaitsRepair()) {
+            return false;
+        }
+        List<Long> position = Arrays.stream(before.value("durablePosition").split(" ", -1))
+                .filter(field -> !field.isEmpty())
+                .map(field -> Long.parseLong(field, HEX))
+                .toList();
+        boolean hasEnd =
+                !position.isEmpty() && position.get(2) == before.epochs().accepted();
+        long durableZxid = Math.max(before.savedFloor(), hasEnd ? position.get(1) : 0);
+        if (after.lastZxid() < durableZxid) {
+            throw server.breaks("I34", "accepts data without " + Zxid.text(durableZxid) + " after " + what);
+        }
+        SortedSet<Long> gaps = gaps(after);
+        if (position.stream().skip(POSITION_FIXED_FIELDS).anyMatch(gaps::contains)) {
+            throw server.breaks("I34", "accepts a log that skips " + Zxid.text(gaps.last()) + " after " + what);
+        }
+        if (!gaps.isEmpty()) {
+            world.trace(server.id(), "unrecorded end of an epoch", gaps.last(), 0);
+        }
+        return !gaps.isEmpty() || after.lastZxid() < before.lastZxid();
+    }
+
+    /** Returns the committed zxids that a recovery would skip. */
+    private SortedSet<Long> gaps(StoredDataView data) {
+        long snapshotZxid = data.validSnapshotZxid();
+        SortedSet<Long> gaps = new TreeSet<>();
+        world.checkers.history().txns().stream()
+                .map(StoredTxn::zxid)
+                .filter(zxid -> zxid > snapshotZxid && zxid < data.lastZxid())
+                .forEach(gaps::add);
+        data.txns().forEach(txn -> gaps.remove(txn.zxid()));
+        return gaps;
+    }
+}

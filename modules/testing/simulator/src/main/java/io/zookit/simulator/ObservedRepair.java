@@ -1,0 +1,220 @@
+package io.zookit.simulator;
+
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.IntegrityOptions;
+import io.zookit.integrity.Scrubber;
+import io.zookit.integrity.StateReader;
+import io.zookit.integrity.StoredValues;
+import io.zookit.simulator.storage.SimulatedSite;
+import io.zookit.simulator.storage.StoredDataView;
+import io.zookit.simulator.world.CrashMode;
+import io.zookit.simulator.world.RandomStream;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.Storage;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.PeerState;
+import io.zookit.zab.membership.Membership;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongConsumer;
+
+/**
+ * Runs the production {@link DataRepair} and {@link Scrubber} of one process, and checks the invariants I35 to I38.
+ * Outside the {@link RepairScenario}, the process uses its storage directly, because additional writes would change the
+ * traces of recorded seeds.
+ */
+final class ObservedRepair {
+    private static final long SAVE_MICROS_MAX = 600_000;
+    private static final int SCRUB_PERCENT = 30;
+    private static final int INTERRUPTED_PERCENT = 40;
+    private static final int SET_ASIDE_FORCES = 16;
+    private static final long RESTART_MICROS_MAX = 200_000;
+
+    private final World world;
+    private final SimulatedServer server;
+    private final ServerProcess process;
+    private final RandomStream chance;
+    private final DataRepair repair;
+    private final Storage storage;
+
+    /** By candidate, the servers that have supported it. A candidate's own support counts only once it leads. */
+    private final Map<Long, Set<Long>> supporters = new TreeMap<>();
+
+    ObservedRepair(World world, SimulatedServer server, ServerProcess process, SimulatedSite site) {
+        this.world = world;
+        this.server = server;
+        this.process = process;
+        chance = process.chance().named("repair");
+        Storage files = site.newStorage();
+        repair = new DataRepair(files, site, options(world));
+        if (RepairScenario.isPartOf(world.options)) {
+            site.resumeSetAside().ifPresent(kept -> world.trace(server.id(), "resumes a repair", 0, 0));
+            repair.open();
+            storage = repair.storage();
+        } else {
+            files.open();
+            storage = files;
+        }
+    }
+
+    private static IntegrityOptions options(World world) {
+        return new IntegrityOptions(world.options.servers(), true, true);
+    }
+
+    /** Applies the checks of a startup to a copy of a disk, and returns the storage that the server would use. */
+    static Storage recover(World world, SimulatedSite site) {
+        DataRepair repair = new DataRepair(site.newStorage(), site, options(world));
+        repair.open();
+        Storage storage = repair.storage();
+        return repair.recover(() -> {
+            StateReader reader = new StateReader(storage, skipped -> {});
+            var unused = reader.loadSnapshot(zxid -> {
+                storage.snapshots().read(zxid, SnapshotSink.discarding(() -> {}));
+                return zxid;
+            });
+            reader.replay((zxid, record) -> {});
+            return storage;
+        });
+    }
+
+    DataRepair data() {
+        return repair;
+    }
+
+    Storage storage() {
+        return storage;
+    }
+
+    /** Starts the work of the integrity thread. */
+    void start(LongConsumer requestSnapshot) {
+        if (!RepairScenario.isPartOf(world.options)) {
+            return;
+        }
+        checkNoFalseAlarm();
+        world.again(() -> chance.between(1, SAVE_MICROS_MAX), process::isDead, () -> process.disk()
+                .soon(() -> {
+                    repair.savePosition(false);
+                    if ((server.isTampered() || chance.percent(SCRUB_PERCENT))
+                            && process.replica().isServing()
+                            && !server.disk().hasFailed()) {
+                        if (!world.healed
+                                && RepairScenario.tampering(world.options) == RepairScenario.Tampering.FILE_DAMAGE
+                                && RepairScenario.isAtFullStrength(world)) {
+                            DamageInjector.corruptSnapshot(
+                                    server, chance.named("snapshot " + world.agenda.nowMicros()));
+                        }
+                        scrub(requestSnapshot);
+                    }
+                }));
+    }
+
+    /** The only thread cannot wait for a snapshot, so the check is canceled after the request, and the next one sees the result. */
+    private void scrub(LongConsumer requestSnapshot) {
+        Scrubber scrubber = new Scrubber(
+                repair,
+                () -> {
+                    process.report(() -> requestSnapshot.accept(0));
+                    throw new CancellationException("a snapshot is requested");
+                },
+                () -> {});
+        try {
+            if (!scrubber.run(() -> {})
+                    || process.storage().validSnapshotZxid()
+                            != process.storage().snapshotZxid()) {
+                throw server.breaks("I38", "completes a background check without replacing a damaged file");
+            }
+        } catch (CancellationException requested) {
+            world.trace(server.id(), "replaces a damaged file", 0, 0);
+        }
+        checkNoFalseAlarm();
+    }
+
+    private void checkNoFalseAlarm() {
+        if (repair.damageCount() > 0 && repair.repairCount() == 0 && !server.isTampered()) {
+            throw server.breaks("I35", "finds damage in files that were not tampered with");
+        }
+    }
+
+    /** Records the end of the log and completes all disk calls, as an orderly shutdown does. */
+    void shutDown() {
+        repair.savePosition(true);
+        boolean pending = true;
+        while (pending) {
+            pending = server.disk().letThrough();
+        }
+    }
+
+    /** Fails if the server does something that requires trusted data while it waits for its repair. */
+    void requireTrust(String action) {
+        if (repair.state().awaitsRepair()) {
+            throw server.breaks(
+                    "I36", action + " although its data is " + repair.state().text());
+        }
+    }
+
+    void voteReceived(long peer, ElectionNotification vote) {
+        if (vote.leader() != peer || vote.state() == PeerState.LEADING) {
+            supporters.computeIfAbsent(vote.leader(), leader -> new TreeSet<>()).add(peer);
+        }
+    }
+
+    /** Called when the pipeline decides that its data has diverged. */
+    void diverged() {
+        if (!DivergenceInjector.isWrong(process)) {
+            throw server.breaks("I35", "gives up correct data as diverged");
+        }
+        world.trace(server.id(), "diverged " + process.replica().role(), 0, 0);
+        supporters.clear();
+        server.distrustsData();
+    }
+
+    /** Runs the replica's call that sets the data aside, and sometimes crashes the server before that is durable. */
+    void setAside(Runnable call) {
+        checkAllowed();
+        StoredDataView data = process.storage();
+        long acceptedEpoch = data.epochs().accepted();
+        String membership = data.value(StoredValues.MEMBERSHIP);
+        world.trace(server.id(), "sets data aside", 0, 0);
+        server.setsDataAside();
+        process.cutBegins(0);
+        try {
+            call.run();
+        } finally {
+            data.replaced();
+        }
+        process.cutAfter(0);
+        if (!data.isUnsynced()
+                || data.epochs().accepted() < acceptedEpoch
+                || !data.value(StoredValues.MEMBERSHIP).equals(membership)) {
+            throw server.breaks(
+                    "I37", "lacks its sync mark, accepted epoch or membership after setting its data aside");
+        }
+        if (chance.percent(INTERRUPTED_PERCENT)) {
+            world.agenda.in(chance.between(1, (long) SET_ASIDE_FORCES * world.options.syncMicros()), this::interrupt);
+        }
+    }
+
+    private void checkAllowed() {
+        Membership members = process.node().status().membership();
+        boolean hasLeader = supporters.entrySet().stream()
+                .anyMatch(support -> support.getValue().contains(support.getKey())
+                        && members.quorum().contains(support.getValue()));
+        if (!hasLeader || !server.hasRoom() || !repair.state().awaitsRepair()) {
+            throw server.breaks(
+                    "I37",
+                    "sets its data aside in the state " + repair.state() + ", with the votes " + supporters
+                            + (server.hasRoom() ? "" : " and without room"));
+        }
+    }
+
+    private void interrupt() {
+        if (!process.isDead() && !world.healed) {
+            server.crash(chance.of(List.of(CrashMode.values())));
+            world.agenda.in(chance.between(1_000, RESTART_MICROS_MAX), server::start);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.world.CrashMode;
+import io.zookit.simulator.world.RandomStream;
+import io.zookit.zab.membership.Membership;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Stops servers and tampers with their data, in the range of seeds whose servers run the production {@code DataRepair}. */
+final class RepairScenario {
+    static final long FIRST_SEED = 600_000_000;
+    static final long SEEDS = 100_000_000;
+
+    /** The smallest ensemble that keeps a quorum while one member is repaired. */
+    static final int VOTERS_MIN = 3;
+
+    private static final long INTERVAL_MICROS_MAX = 500_000;
+    private static final long DOWN_MICROS_MAX = 2_000_000;
+    private static final int NO_ROOM_PERCENT = 30;
+    private static final int FILES_MAX = 3;
+
+    /** What a run does to the data of its servers. */
+    enum Tampering {
+        NONE,
+        FILE_DAMAGE,
+        DIVERGENCE
+    }
+
+    private final World world;
+    private final RandomStream chance;
+    private final Tampering tampering;
+    private final DamageInjector damage;
+
+    /** Whether a server is left alone until it has a snapshot, which frequent repairs would delay. */
+    private final boolean awaitsSnapshot;
+
+    RepairScenario(World world) {
+        this.world = world;
+        chance = world.chance.named("repairs");
+        tampering = tampering(world.options);
+        damage = new DamageInjector(world);
+        awaitsSnapshot = tampering != Tampering.FILE_DAMAGE || chance.coin();
+    }
+
+    static boolean isPartOf(SimulationOptions options) {
+        return options.seed() >= FIRST_SEED && options.seed() < FIRST_SEED + SEEDS;
+    }
+
+    static Tampering tampering(SimulationOptions options) {
+        if (!isPartOf(options) || options.voters() < VOTERS_MIN) {
+            return Tampering.NONE;
+        }
+        return new RandomStream(options.seed())
+                .named("tampering")
+                .of(List.of(
+                        Tampering.NONE,
+                        Tampering.FILE_DAMAGE,
+                        Tampering.FILE_DAMAGE,
+                        Tampering.FILE_DAMAGE,
+                        Tampering.DIVERGENCE,
+                        Tampering.DIVERGENCE));
+    }
+
+    static boolean tampers(SimulationOptions options) {
+        return tampering(options) != Tampering.NONE;
+    }
+
+    /** Returns whether no server has lost data or has wrong data. */
+    static boolean isAtFullStrength(World world) {
+        return world.servers.stream().noneMatch(server -> server.hasLostData() || server.isWrong());
+    }
+
+    void start() {
+        if (tampering == Tampering.DIVERGENCE) {
+            world.checkers.history().ignoreDigests();
+        }
+        if (isPartOf(world.options)) {
+            world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::strike);
+        }
+    }
+
+    private void strike() {
+        world.servers.forEach(damage::copyFiles);
+        SimulatedServer victim = chance.of(world.servers);
+        ServerProcess process = victim.process();
+        if (process == null
+                || !process.replica().isServing()
+                || !mayTamper()
+                || (awaitsSnapshot && victim.storage().snapshotZxid() == 0)) {
+            return;
+        }
+        if (tampering == Tampering.DIVERGENCE && chance.coin()) {
+            tamperWithNextLeader();
+            return;
+        }
+        if (chance.coin()) {
+            process.repair().shutDown();
+        }
+        victim.crash(CrashMode.ADVERSARIAL);
+        if (!victim.storage().isUnsynced()) {
+            tamperWith(victim);
+        }
+        if (chance.percent(NO_ROOM_PERCENT)) {
+            victim.lackRoomFor(chance.between(1, DOWN_MICROS_MAX));
+        }
+        world.agenda.in(chance.duration(1_000, 50_000, DOWN_MICROS_MAX), victim::start);
+    }
+
+    /** Restarts all servers, because a wrong follower would be outvoted before it could become the leader. */
+    private void tamperWithNextLeader() {
+        world.servers.forEach(server -> server.crash(CrashMode.ADVERSARIAL));
+        if (world.servers.stream().noneMatch(server -> server.storage().isUnsynced())) {
+            world.servers.stream()
+                    .filter(SimulatedServer::isVoter)
+                    .max(Comparator.comparingLong(
+                                    (SimulatedServer server) -> server.storage().lastZxid())
+                            .thenComparingLong(SimulatedServer::id))
+                    .ifPresent(this::tamperWith);
+        }
+        world.servers.forEach(SimulatedServer::start);
+    }
+
+    private boolean mayTamper() {
+        long version = world.checkers.members().now().version();
+        return isAtFullStrength(world)
+                && world.servers.stream().allMatch(server -> {
+                    ServerProcess process = server.process();
+                    // A member that has missed a reconfiguration may be unable to vote, which would be a second
+                    // failure.
+                    boolean hasMembership = process == null
+                            ? version == 0
+                            : process.node().status().membership().version() == version
+                                    && process.node().status().proposed() == null;
+                    return hasMembership
+                            && server.storage().epochs().current() > 0
+                            && !server.storage().isUnsynced();
+                });
+    }
+
+    private void tamperWith(SimulatedServer victim) {
+        if (tampering == Tampering.FILE_DAMAGE) {
+            damage.checkDeletions(victim);
+            for (int left = 1 + chance.below(FILES_MAX); left > 0 && !victim.hasLostData(); left--) {
+                damage.inject(victim);
+            }
+        } else if (tampering == Tampering.DIVERGENCE && DivergenceInjector.inject(victim)) {
+            world.trace(victim.id(), "wrong snapshot", 0, 0);
+            victim.wrong(true);
+        }
+    }
+
+    /**
+     * Returns whether one of the members has yet to be repaired (L19). Wrong data may stay if a member publishes
+     * no attributes, or if the voters with correct and confirmed data are no quorum.
+     */
+    boolean awaitsRepair(List<SimulatedServer> members) {
+        Set<Long> witnesses = new TreeSet<>();
+        for (SimulatedServer server : members) {
+            ServerProcess process = server.process();
+            if (process == null || server.hasLostData()) {
+                return true;
+            }
+            if (!server.isWrong() && !process.repair().data().isUnconfirmed()) {
+                witnesses.add(server.id());
+            }
+        }
+        Membership membership = world.checkers.members().now();
+        return Failovers.areAllSupervised(world)
+                && membership.quorum().contains(witnesses)
+                && members.stream().anyMatch(server -> server.isWrong() && membership.member(server.id()) != null);
+    }
+}
