@@ -148,11 +148,7 @@ final class ScheduleGenerator {
         Target other = hasObserver() && oneIn(3) ? Target.OBSERVER : Target.FOLLOWER;
         return switch (kind) {
             case TRANSFER -> Target.LEADER;
-            case DIVERGENCE -> {
-                // The voters do not learn of a mismatch behind an observer master, so they publish no digests.
-                Target learner = options.contains(Option.OBSERVER_MASTERS) ? Target.FOLLOWER : other;
-                yield options.contains(Option.LINKS) && !oneIn(3) ? Target.LEADER : learner;
-            }
+            case DIVERGENCE -> options.contains(Option.LINKS) && !oneIn(3) ? Target.LEADER : other;
             case WIPE, CUT_FROM_LEADER -> other;
             case SLOW_DISK, STALLED_DISK -> oneOf(List.of(Target.ALL, Target.ALL, Target.LEADER, other));
             case KILL, DELAY -> oneOf(List.of(Target.ALL, Target.LEADER, Target.LEADER, other, other));

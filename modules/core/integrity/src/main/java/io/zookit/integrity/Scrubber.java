@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import java.util.List;
 import java.util.Optional;
@@ -111,10 +112,13 @@ public final class Scrubber {
     }
 
     private List<Object> fileSet() {
+        // The open storage does not notice a purge by another process, but its archive does.
+        long firstZxid = storage.archive()
+                .flatMap(archive -> archive.segments().stream().findFirst())
+                .map(StorageArchive.Segment::firstZxid)
+                .orElseGet(storage.log()::firstZxid);
         return List.of(
-                repair.log().truncations(),
-                storage.log().firstZxid(),
-                storage.snapshots().zxids());
+                repair.log().truncations(), firstZxid, storage.snapshots().zxids());
     }
 
     private Optional<Damage> read(Runnable progress) {

@@ -2,6 +2,7 @@ package io.zookit.pipeline;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.pipeline.inspection.EnsembleMemberFacts;
+import io.zookit.pipeline.role.ComparisonRequests;
 import io.zookit.pipeline.role.DivergenceMonitor;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.ReadOnlyMode;
@@ -53,7 +54,14 @@ final class EnsembleStages {
         }
         divergence = state.options.digest() && repair.options().isMember()
                 ? new DivergenceMonitor(
-                        server, serverId, state.attributes, state.apply.digests(), repair, state.configNode, roles)
+                        server,
+                        serverId,
+                        state.attributes,
+                        state.apply.digests(),
+                        repair,
+                        state.configNode,
+                        roles,
+                        new ComparisonRequests(server, state.channel))
                 : nowMillis -> {};
         elections = new ElectionHistory(serverId, server.clock());
         facts = new EnsembleMemberFacts(

@@ -37,6 +37,7 @@ final class IntegrityJob implements Workers.Job {
     private final Pipeline pipeline;
     private final ServerClock clock;
     private final Scrubber scrubber;
+    private final StorageFolders folders;
     private final long intervalMillis;
     private final boolean adaptive;
 
@@ -51,6 +52,7 @@ final class IntegrityJob implements Workers.Job {
         this.repair = repair;
         this.pipeline = pipeline;
         this.clock = clock;
+        this.folders = new StorageFolders(config);
         this.scrubber = new Scrubber(repair, pipeline::rewriteSnapshot, this::checkAborted);
         this.intervalMillis = TimeUnit.SECONDS.toMillis(config.number(INTERVAL_KEY));
         this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
@@ -97,6 +99,7 @@ final class IntegrityJob implements Workers.Job {
         long restMillis = intervalMillis;
         try {
             checkAborted();
+            folders.restore();
             failures = scrubber.run(this::throttle) ? 0 : Math.min(failures + 1, DOUBLINGS_MAX);
             restMillis <<= failures;
             if (adaptive && repair.state() == DataState.OK) {

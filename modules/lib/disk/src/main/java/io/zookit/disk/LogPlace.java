@@ -104,10 +104,9 @@ public final class LogPlace {
                 "the log that belongs to " + data + " is in " + noted + ", and there is none in " + log
                         + ": the latest transactions would be missing. Set dataLogDir=" + noted
                         + " and check that the disk is mounted, or move the files log.* to " + log
-                        + ". If that log is lost, delete the file " + data.resolve(NAME)
-                        + " to start with the newest snapshot; in an ensemble, create the empty directory "
-                        + log.getFileName() + " in " + noted
-                        + " instead, so that this server resynchronizes from the leader",
+                        + ". If that log is lost, create the empty directory " + log.getFileName() + " in " + noted
+                        + ", which " + data.resolve(NAME)
+                        + " names. A member of an ensemble then repairs itself; on a standalone server, run zkTool.sh salvage",
                 null);
     }
 

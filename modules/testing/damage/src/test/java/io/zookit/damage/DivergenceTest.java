@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,9 +43,17 @@ class DivergenceTest {
         znodes.write(wrong, 10);
         for (int id = 1; id <= 3; id++) {
             Server server = ensemble.server(id);
+            long zxid = wrong.zxid();
+            Server.await("equal logs", () -> server.zxid() == zxid);
             Server.await("a confirmed copy", () -> !server.command("memb").contains("unconfirmed"));
         }
         wrong.takeSnapshot();
+        // Stopping the leader first would let the others start a later epoch.
+        List<Server> followers = IntStream.rangeClosed(1, 3)
+                .mapToObj(ensemble::server)
+                .filter(server -> server.role() != Role.LEADING)
+                .toList();
+        followers.forEach(Server::stop);
         ensemble.stop();
     }
 
@@ -155,8 +164,8 @@ class DivergenceTest {
             znodes.assertComplete(good);
         }
         good.stop();
-        good.tool("resync", ensemble.addresses()).expect(1, "this may be the last good copy");
         assertEquals(List.of(), good.setAside());
+        good.tool("resync", ensemble.addresses()).expect(0, "does not prove that it is correct");
     }
 
     @Test
@@ -168,5 +177,20 @@ class DivergenceTest {
         assertTrue(wrong.set("repair.auto", true).start().command("memb").contains("integrity=diverged"));
         ensemble.start(1, 2);
         assertOnlyTheWrongServerIsRepaired();
+    }
+
+    @Test
+    void observerBehindAnObserverMasterIsRepaired() throws IOException {
+        alterLog();
+        int masterPort = Server.freePort();
+        String line = wrong.config().text("server.3").orElseThrow() + ":observer";
+        for (int id = 1; id <= 3; id++) {
+            ensemble.server(id).set("reconfigEnabled", false).set("server.3", line);
+        }
+        ensemble.server(1).set("observerMasterPort", masterPort);
+        ensemble.start(1, 2);
+        wrong.set("observerMasterPort", masterPort).start();
+        assertOnlyTheWrongServerIsRepaired();
+        assertTrue(wrong.hasMetric("observer_master_id", 1));
     }
 }

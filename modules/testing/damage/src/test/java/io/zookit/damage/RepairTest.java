@@ -229,4 +229,24 @@ class RepairTest {
             assertEquals(List.of(), leader.setAside());
         }
     }
+
+    @Test
+    void runningServerRebuildsItsDeletedDirectory() throws IOException {
+        try (Server server = new Server(directory, Layout.ENCRYPTED)) {
+            znodes.write(server.set("repair.checkIntervalSeconds", 1).start(), 10);
+            Files.move(server.dataDir.resolve("encrypted+mapdb"), directory.resolve("lost"));
+            Server.await(
+                    "a new snapshot",
+                    () -> Files.exists(server.dataDir.resolve("encrypted+mapdb/mapdb-1"))
+                            && !server.storage()
+                                    .archive()
+                                    .orElseThrow()
+                                    .snapshots()
+                                    .zxids()
+                                    .isEmpty()
+                            && server.hasMetric("data_at_risk", 0));
+            server.stop();
+            znodes.assertComplete(server.start());
+        }
+    }
 }

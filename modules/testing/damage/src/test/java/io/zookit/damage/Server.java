@@ -138,6 +138,10 @@ final class Server implements AutoCloseable {
         }
     }
 
+    long zxid() {
+        return MemberStatus.parse(command("memb")).orElseThrow().number(MemberStatus.Field.ZXID);
+    }
+
     void awaitStatus(String text) {
         await(text, () -> command("memb").contains(text));
     }
@@ -175,7 +179,7 @@ final class Server implements AutoCloseable {
 
     /** Returns what a kill leaves of this idle server, once it has recorded its last zxid as durable. */
     DirectoryImage crashImage() throws IOException {
-        long zxid = MemberStatus.parse(command("memb")).orElseThrow().number(MemberStatus.Field.ZXID);
+        long zxid = zxid();
         ValueStore values = StoredValues.withoutOpening(storage());
         await("the durable position", () -> new StoredValues(values, "").durableZxid() >= zxid);
         return image();

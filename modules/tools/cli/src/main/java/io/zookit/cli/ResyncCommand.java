@@ -13,7 +13,6 @@ import io.zookit.status.MemberStatus.Field;
 import java.util.HashSet;
 import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sets the data of a stopped member aside, but only if the running members have a copy on which a quorum agrees. */
@@ -33,12 +32,6 @@ final class ResyncCommand extends EnsembleCommand {
             paramLabel = "SERVERS",
             description = "The client addresses of the members, as HOST:PORT,HOST:PORT.")
     private String servers = "";
-
-    @Option(
-            names = "--trust-leader",
-            description =
-                    "Also count members whose data is only a copy of the leader's. Use this after you have compared the data.")
-    private boolean trustLeader;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -89,10 +82,10 @@ final class ResyncCommand extends EnsembleCommand {
         status.members().stream()
                 .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
                 .forEach(member -> agreeing.remove(member.id()));
-        if (!trustLeader && config.faultTolerance(agreeing).isEmpty()) {
-            throw refusal(
-                    "Refusing to set the data aside: the other voters have only copied their data from one another, so this may be the last good copy."
-                            + " Nothing was changed. If the leader's data is correct, add --trust-leader.");
+        if (config.faultTolerance(agreeing).isEmpty()) {
+            out().println(
+                            "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
+                                    + " Keep the old data until you have checked the new copy.");
         }
     }
 }

@@ -10,6 +10,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -28,6 +29,17 @@ final class VerifyCommand extends ToolCommand {
     private int damagedFiles;
     private boolean historyHasGap;
 
+    /** What is printed about the state. The tree is not kept, because the heap may not hold it beside that of a snapshot. */
+    private record Summary(String text, List<String> remarks, boolean differsFromLog) {
+        static Summary of(StoredState state) {
+            return new Summary(
+                    Zxid.text(state.zxid()) + ", " + state.tree().nodeCount() + " znodes, digest "
+                            + state.tree().digest(),
+                    state.remarks(),
+                    state.differsFromLog());
+        }
+    }
+
     @Override
     public Integer call() {
         try {
@@ -44,8 +56,10 @@ final class VerifyCommand extends ToolCommand {
             if (check.isEmpty()) {
                 throw data.noData();
             }
+            // The state is read first, before a running server can purge its files.
+            Optional<Summary> state = check.loadState().map(Summary::of);
             check.storage().ifPresent(this::verifyFiles);
-            Optional<StoredState> state = check.loadState();
+
             state.ifPresent(loaded -> loaded.remarks().forEach(remark -> out().println("note: " + remark)));
             check.findings().forEach(damage -> out().println(
                             (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
@@ -55,14 +69,13 @@ final class VerifyCommand extends ToolCommand {
     }
 
     /** Prints the result for a state that a server would start with, and returns whether all files are valid. */
-    private boolean report(StoredState state) {
+    private boolean report(Summary state) {
         if (state.differsFromLog()) {
             out().println(
                             "state: INVALID: the data does not match the last digest in the log. A server would start; see \"Digest mismatch\" in the runbook.");
             return false;
         }
-        out().println("state: valid, " + Zxid.text(state.zxid()) + ", "
-                + state.tree().nodeCount() + " znodes, digest " + state.tree().digest());
+        out().println("state: valid, " + state.text());
         if (damagedFiles > 0) {
             out().println(new Damage(
                                     historyHasGap ? Cost.HISTORY : Cost.NONE,
@@ -76,16 +89,21 @@ final class VerifyCommand extends ToolCommand {
     private void verifyFiles(Storage storage) {
         storage.repairs().forEach(repair -> out().println("note: at startup: " + repair));
         List<Long> snapshots = storage.snapshots().zxids();
+        long firstFile = firstFile(storage);
         for (long zxid : snapshots) {
-            boolean valid = check("snapshot of " + Zxid.text(zxid), () -> {
-                StoredState state = StoredState.ofSnapshot(storage.snapshots(), zxid);
-                return state.tree().nodeCount() + " znodes, " + state.sessions().size() + " sessions";
-            });
+            boolean valid = check(
+                    "snapshot of " + Zxid.text(zxid),
+                    () -> !storage.snapshots().zxids().contains(zxid),
+                    () -> {
+                        StoredState state = StoredState.ofSnapshot(storage.snapshots(), zxid);
+                        return state.tree().nodeCount() + " znodes, "
+                                + state.sessions().size() + " sessions";
+                    });
             // The state has been recovered without the newest snapshot, but an older one may be the start of the
             // history.
             historyHasGap |= !valid && zxid != snapshots.get(0);
         }
-        historyHasGap |= !check("log", () -> readLog(storage, snapshots));
+        historyHasGap |= !check("log", () -> firstFile(storage) > firstFile, () -> readLog(storage, snapshots));
         storage.archive()
                 .ifPresent(archive -> verifyRetired(archive, storage.log().firstZxid()));
     }
@@ -95,6 +113,7 @@ final class VerifyCommand extends ToolCommand {
             if (firstLiveZxid == 0 || segment.firstZxid() < firstLiveZxid) {
                 historyHasGap |= !check(
                         "history from " + Zxid.text(segment.firstZxid()),
+                        () -> false,
                         () -> archive.read(segment).map(VerifyCommand::count).orElse(0L) + " transactions");
             }
         }
@@ -137,11 +156,23 @@ final class VerifyCommand extends ToolCommand {
                                 + Zxid.text(storage.log().lastZxid()));
     }
 
-    private boolean check(String what, Supplier<String> reading) {
+    private static long firstFile(Storage storage) {
+        return storage.archive()
+                .flatMap(archive -> archive.segments().stream().findFirst())
+                .map(StorageArchive.Segment::firstZxid)
+                .orElse(0L);
+    }
+
+    /** @param purged whether a running server has deleted the files meanwhile */
+    private boolean check(String what, BooleanSupplier purged, Supplier<String> reading) {
         try {
             out().println(what + ": valid, " + reading.get());
             return true;
         } catch (StorageException e) {
+            if (!Damage.isShownBy(e) && purged.getAsBoolean()) {
+                out().println(what + ": purged during the check");
+                return true;
+            }
             damagedFiles++;
             out().println(what + ": INVALID: " + e.getMessage());
             return false;

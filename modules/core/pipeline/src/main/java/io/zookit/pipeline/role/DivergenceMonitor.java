@@ -32,6 +32,7 @@ public final class DivergenceMonitor implements TimedTask {
     private static final String SAMPLES = "digest.samples";
     private static final String MISMATCH = "digest.mismatchZxid";
     private static final String UNCONFIRMED = "digest.unconfirmed";
+    private static final String REQUESTED = "digest.requested";
 
     private static final long MISMATCH_INTERVAL_MILLIS = 100;
     private static final long CONFIRMATION_INTERVAL_MILLIS = 1_000;
@@ -43,6 +44,7 @@ public final class DivergenceMonitor implements TimedTask {
     private final DataRepair repair;
     private final ConfigNodeUpdater configNode;
     private final RoleTransitions roles;
+    private final ComparisonRequests requests;
 
     private List<DigestEvidence.Member> others = List.of();
     private int term = -1;
@@ -57,6 +59,8 @@ public final class DivergenceMonitor implements TimedTask {
     private long publishedZxid;
     private boolean changed;
     private boolean comparing;
+    private boolean requestedHere;
+    private boolean requestedElsewhere;
     private boolean transferRequested;
 
     /** Whether this member has acted on a quorum's evidence, and has not been confirmed since. */
@@ -71,7 +75,9 @@ public final class DivergenceMonitor implements TimedTask {
             DigestLog digests,
             DataRepair repair,
             ConfigNodeUpdater configNode,
-            RoleTransitions roles) {
+            RoleTransitions roles,
+            ComparisonRequests requests) {
+        this.requests = requests;
         this.server = server;
         this.serverId = serverId;
         this.attributes = attributes;
@@ -90,6 +96,10 @@ public final class DivergenceMonitor implements TimedTask {
                 .map(DivergenceMonitor::parse)
                 .toList();
         changed = true;
+        requestedElsewhere = reports.stream()
+                .anyMatch(report -> report.connected()
+                        && report.id() != serverId
+                        && report.attributes().containsKey(REQUESTED));
     }
 
     private static DigestEvidence.Member parse(MemberReport report) {
@@ -112,9 +122,19 @@ public final class DivergenceMonitor implements TimedTask {
             return;
         }
         observeMismatch(newTerm);
+        if (requestedHere != requests.isRequested(nowMillis)) {
+            requestedHere = !requestedHere;
+            publish(REQUESTED, requestedHere, "true");
+            changed = true;
+        }
         if (changed || nowMillis >= nextDeadlineMillis(nowMillis)) {
             changed = false;
             compare(nowMillis);
+            requests.update(
+                    (mismatchZxid != 0 || repair.isUnconfirmed())
+                            && others.stream()
+                                    .allMatch(member -> member.samples().isEmpty()),
+                    nowMillis);
         }
     }
 
@@ -146,7 +166,10 @@ public final class DivergenceMonitor implements TimedTask {
     }
 
     private void compare(long nowMillis) {
-        boolean mismatch = mismatchZxid != 0 || others.stream().anyMatch(member -> member.mismatchZxid() != 0);
+        boolean mismatch = mismatchZxid != 0
+                || requestedHere
+                || requestedElsewhere
+                || others.stream().anyMatch(member -> member.mismatchZxid() != 0);
         if (!mismatch && !repair.isUnconfirmed() && others.stream().noneMatch(DigestEvidence.Member::unconfirmed)) {
             comparing = false;
             attributes.remove(SAMPLES);
@@ -237,10 +260,10 @@ public final class DivergenceMonitor implements TimedTask {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return comparing
-                        && server.role().serves()
-                        && publishedZxid != server.state().tree().lastZxid()
-                ? nextPublicationMillis
-                : Long.MAX_VALUE;
+        if (!comparing || !server.role().serves()) {
+            return Long.MAX_VALUE;
+        }
+        boolean outdated = publishedZxid != server.state().tree().lastZxid();
+        return Math.min(outdated ? nextPublicationMillis : Long.MAX_VALUE, requests.nextDeadlineMillis());
     }
 }
