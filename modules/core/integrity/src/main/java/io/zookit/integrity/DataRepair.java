@@ -87,6 +87,9 @@ public final class DataRepair implements AutoCloseable {
         }
         storage.replace(ActiveData.of(files, values.problems().keySet()));
         restoreRedundant(values);
+        if (options.isMember() && values.problems().containsKey(StoredValues.POSITION)) {
+            unconfirmed(true);
+        }
     }
 
     /** Rewrites the values that can be derived from others. A full disk must not keep the server from starting. */
@@ -173,11 +176,6 @@ public final class DataRepair implements AutoCloseable {
             return Optional.of("repair.auto is false");
         }
         return site.isAtRepairLimit() ? Optional.of("repair.maxPerDay is reached") : site.obstacle();
-    }
-
-    /** Returns whether the data has been set aside too often recently. */
-    public boolean isAtLimit() {
-        return site.isAtRepairLimit();
     }
 
     /**

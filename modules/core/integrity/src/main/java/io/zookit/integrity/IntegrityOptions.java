@@ -3,7 +3,8 @@ package io.zookit.integrity;
 /**
  * The configuration that determines what counts as damage, and what follows from it.
  *
- * @param members the number of configured members, or 0 if the server is standalone or its consensus cannot repair it
+ * @param members the number of configured voters, including this server in any role. It is 0
+ *     if the server is standalone or its consensus cannot repair it
  * @param forceSync whether the log is synced. If not, a power failure may shorten it, which is not treated as damage
  * @param autoRepair whether a member sets damaged data aside by itself
  */

@@ -30,6 +30,9 @@ public final class Scrubber {
     private final LongSupplier takeSnapshot;
     private final Runnable checkAborted;
 
+    /** The end of the log when damage was found in it, until a snapshot needs only newer log files; otherwise 0. */
+    private long damagedLogZxid;
+
     /**
      * @param takeSnapshot writes a new snapshot and returns its zxid, or throws a {@link ServerBusyException}
      * @param checkAborted runs for each record, and may throw an exception to abort the check
@@ -60,6 +63,9 @@ public final class Scrubber {
             Optional<Damage> damage = read(throttle).isEmpty() ? Optional.empty() : confirm();
             repair.atRisk(damage.isPresent());
             boolean intact = damage.isEmpty() || replace(damage.get());
+            if (damage.isEmpty() && damagedLogZxid != 0) {
+                snapshot();
+            }
             repair.checked();
             return intact;
         } catch (StorageException | ServerBusyException failure) {
@@ -75,16 +81,10 @@ public final class Scrubber {
     private boolean replace(Damage damage) {
         repair.damageFound();
         LOG.warn("A file that a restart needs is damaged: {}. Writing a new snapshot", damage.description());
-        for (int attempt = 0; attempt < SNAPSHOTS_MAX; attempt++) {
-            long zxid = takeSnapshot.getAsLong();
-            // The snapshot hides the damage, but later writes must not go to a file that may have been deleted or
-            // replaced.
-            if (damage.cost() == Damage.Cost.STATE
-                    && SnapshotStore.verify(storage.snapshots(), zxid, checkAborted)
-                            .isEmpty()) {
-                repair.log().leaveCurrentFile(zxid);
-            }
-            if (confirm().isEmpty()) {
+        damagedLogZxid = damage.cost() == Damage.Cost.STATE ? storage.log().lastZxid() : 0;
+        for (int attempt = 1; attempt <= SNAPSHOTS_MAX; attempt++) {
+            long zxid = snapshot();
+            if ((damagedLogZxid == 0 || attempt == SNAPSHOTS_MAX) && confirm().isEmpty()) {
                 repair.atRisk(false);
                 LOG.warn(
                         "The snapshot of zxid {} replaces the damaged file, and no data is lost. Check the disk",
@@ -97,6 +97,30 @@ public final class Scrubber {
                 storage.location(),
                 SNAPSHOTS_MAX);
         return false;
+    }
+
+    /**
+     * Takes a snapshot, and leaves a damaged log file. Later writes must not go to a file that may have been deleted, and
+     * history queries cannot read past the damage.
+     */
+    private long snapshot() {
+        long zxid = takeSnapshot.getAsLong();
+        if (damagedLogZxid != 0
+                && SnapshotStore.verify(storage.snapshots(), zxid, checkAborted).isEmpty()) {
+            boolean retired = repair.log().leaveCurrentFile(zxid);
+            if (retired
+                    || storage.archive()
+                            .map(archive -> hasNewFileFor(zxid, archive))
+                            .orElse(true)) {
+                damagedLogZxid = 0;
+            }
+        }
+        return zxid;
+    }
+
+    private boolean hasNewFileFor(long snapshotZxid, StorageArchive archive) {
+        return archive.segments().stream()
+                .anyMatch(file -> file.firstZxid() > damagedLogZxid && file.firstZxid() <= snapshotZxid + 1);
     }
 
     /** Returns damage only if no purge or truncation during the read can explain it. */

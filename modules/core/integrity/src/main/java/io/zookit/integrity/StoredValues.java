@@ -9,6 +9,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +25,12 @@ public final class StoredValues {
     public static final String MEMBERSHIP = "membership";
     public static final String SESSION_SECRET = "sessionSecret";
     public static final String SNAPSHOT_FORMAT = "snapshotFormat";
+    public static final String POSITION = "durablePosition";
 
     /** A second copy of the membership. Without its membership, a member might not find the others, or might lead alone. */
-    static final String MEMBERSHIP_COPY = "membershipCopy";
+    public static final String MEMBERSHIP_COPY = "membershipCopy";
 
     static final String MEMBERSHIP_SETTLED = "membershipSettled";
-    static final String POSITION = "durablePosition";
 
     /** The value of {@link #UNSYNCED} on a member that cannot trust its data. */
     static final String DAMAGED = "damaged";
@@ -170,11 +171,14 @@ public final class StoredValues {
         return text(name).isEmpty() ? -1 : MembershipText.parse(text(name)).version();
     }
 
-    /** Returns whether another member exists from which this one could copy the data. */
+    /** Returns whether another voter exists from which this one could copy the data. */
     public boolean hasPeers(IntegrityOptions options) {
         return options.members() > 1
                 || (options.isMember()
-                        && MembershipText.parse(membership()).servers().size() > 1);
+                        && MembershipText.parse(membership()).servers().values().stream()
+                                        .filter(ServerLine::voter)
+                                        .count()
+                                > 1);
     }
 
     /** Returns what follows the loss of state, or what the operator can do, as sentences without the final period. */

@@ -95,14 +95,17 @@ final class TrackedLog implements TransactionLog {
      * retired instead.
      *
      * @param snapshotZxid the zxid of a snapshot that has just been verified
+     * @return whether the log was retired
      */
-    synchronized void leaveCurrentFile(long snapshotZxid) {
-        if (log().lastZxid() == snapshotZxid && appendedZxid <= snapshotZxid) {
+    synchronized boolean leaveCurrentFile(long snapshotZxid) {
+        boolean idle = log().lastZxid() <= snapshotZxid && appendedZxid <= snapshotZxid;
+        if (idle) {
             log().retire(snapshotZxid, snapshotZxid);
             restarted();
         } else {
             log().roll();
         }
+        return idle;
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.zookit.damage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.ToolRun;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
@@ -23,10 +25,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Server 3 has a wrong value in files with valid checksums. It wins an election among equal logs. */
+@Tag("slow")
 class DivergenceTest {
     @TempDir
     Path directory;
@@ -63,8 +67,8 @@ class DivergenceTest {
     }
 
     /** Changes a transaction, so that recovery finds a digest mismatch. */
-    private void alterLog() {
-        try (Storage storage = wrong.storage()) {
+    private static void alterLog(Server server) {
+        try (Storage storage = server.storage()) {
             storage.open();
             Map<Long, String> records = new TreeMap<>();
             try (LogReader reader = storage.log().read(0)) {
@@ -118,7 +122,7 @@ class DivergenceTest {
 
     @Test
     void mismatchFromRecoveryIsDecidedWithoutAWrite() throws IOException {
-        alterLog();
+        alterLog(wrong);
         wrong.tool("verify").expect(1, "does not match the last digest");
         ensemble.start(1, 2);
         wrong.start();
@@ -139,7 +143,7 @@ class DivergenceTest {
 
     @Test
     void leaderWithAMismatchHandsOverWhileNoQuorumAgrees() throws IOException {
-        alterLog();
+        alterLog(wrong);
         wrong.start();
         ensemble.server(1).start().awaitStatus("role=leader");
         znodes.write(ensemble.server(1), 3);
@@ -170,7 +174,7 @@ class DivergenceTest {
 
     @Test
     void divergedStateSurvivesARestart() throws IOException {
-        alterLog();
+        alterLog(wrong);
         ensemble.start(1, 2);
         wrong.set("repair.auto", false).start().awaitStatus("integrity=diverged");
         ensemble.stop();
@@ -181,7 +185,7 @@ class DivergenceTest {
 
     @Test
     void observerBehindAnObserverMasterIsRepaired() throws IOException {
-        alterLog();
+        alterLog(wrong);
         int masterPort = Server.freePort();
         String line = wrong.config().text("server.3").orElseThrow() + ":observer";
         for (int id = 1; id <= 3; id++) {
@@ -192,5 +196,35 @@ class DivergenceTest {
         wrong.set("observerMasterPort", masterPort).start();
         assertOnlyTheWrongServerIsRepaired();
         assertTrue(wrong.hasMetric("observer_master_id", 1));
+    }
+
+    @Test
+    void laggingMemberThatIsKilledAfterCatchingUpFromTheWrongLeaderIsNoEvidence() throws IOException {
+        Server good = ensemble.server(1);
+        Server lagging = ensemble.server(2);
+        alterLog(wrong);
+        // This is what the kill leaves: the wrong transaction, and no record of where it came from.
+        alterLog(lagging);
+        ensemble.start(2, 3);
+        good.start().awaitStatus("role=leader");
+        znodes.write(good, 20);
+        lagging.awaitStatus("digest=mismatch");
+        wrong.awaitStatus("digest=mismatch");
+
+        ToolRun status = ToolRun.of("status", ensemble.addresses());
+        status.expect(1, "it is unknown which copy is correct");
+        assertFalse(status.output().contains("Server 1 has a digest mismatch"), status::output);
+        znodes.assertComplete(good);
+    }
+
+    @Test
+    void divergedMemberServesNobodyAtTheRepairLimit() throws IOException {
+        alterLog(wrong);
+        Path earlier = Files.createDirectory(
+                wrong.dataDir.resolve("data" + SetAsideDirectories.suffix(System.currentTimeMillis())));
+        ensemble.start(1, 2);
+        wrong.set("repair.maxPerDay", 1).start().awaitStatus("repair_obstacle=repair.maxPerDay");
+        Files.delete(earlier);
+        assertOnlyTheWrongServerIsRepaired();
     }
 }

@@ -104,6 +104,9 @@ class RepairTest {
             assertTrue(assertThrows(CorruptStorageException.class, member::start)
                     .getMessage()
                     .contains("force-quorum"));
+            member.set("server.2", "127.0.0.1:" + Server.freePort() + ":" + Server.freePort() + ":observer")
+                    .tool("check-config")
+                    .expect(2, "force-quorum");
             member.tool("force-quorum", "--yes").expect(0, "is damaged");
             member.start().awaitServing();
         }

@@ -32,9 +32,11 @@ final class Conversion {
             StoredValues.ACCEPTED_EPOCH,
             StoredValues.CURRENT_EPOCH,
             StoredValues.MEMBERSHIP,
+            StoredValues.MEMBERSHIP_COPY,
             StoredValues.SESSION_SECRET,
             StoredValues.UNSYNCED,
-            StoredValues.COMMITTED);
+            StoredValues.COMMITTED,
+            StoredValues.POSITION);
 
     private final Main tools;
     private final DataLocation origin;
@@ -170,7 +172,7 @@ final class Conversion {
             state.writeTo(writer, progress, withDigest);
         }
         for (String name : VALUES) {
-            byte[] value = source.values().get(name);
+            byte[] value = StoredValues.ifIntact(source.values(), name);
             if (value != null) {
                 copy.values().put(name, value);
             }

@@ -81,7 +81,7 @@ record ReadableData(
                 return reader.apply(
                         new Parts(
                                 files,
-                                new ArchivedLog(archive),
+                                new UnopenedLog(archive),
                                 archive.snapshots(),
                                 new IntactValues(StoredValues.withoutOpening(files))),
                         List.of(unopened.get()));

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
  * publishes the difference between its digest and the leader's. Learners with equal differences have equal data.
  */
 public final class DigestReports {
+    /** The attribute of a member whose data may be only a copy of a wrong leader's. */
+    public static final String UNCONFIRMED = "digest.unconfirmed";
+
     private static final String DIFFERENCE = "digest.difference";
     private static final String NONE = "0";
 
@@ -22,12 +25,13 @@ public final class DigestReports {
         }
     }
 
-    /** Returns the voters that agree with one another and not with the leader if they are a majority, otherwise none. */
+    /** Returns the confirmed voters that agree with one another and not with the leader if they are a majority, otherwise none. */
     public static Set<Long> majorityAgainstLeader(List<MemberReport> reports) {
         long voters = reports.stream().filter(MemberReport::voter).count();
         return reports.stream()
                 .filter(member -> member.voter()
                         && member.connected()
+                        && !member.attributes().containsKey(UNCONFIRMED)
                         && !difference(member).equals(NONE))
                 .collect(Collectors.groupingBy(
                         DigestReports::difference, Collectors.mapping(MemberReport::id, Collectors.toSet())))

@@ -53,7 +53,7 @@ final class MemberStatusReport {
         }
         if (trusted || isOpenToAnyone(facts)) {
             long disk = facts.diskSpace().bytesBeforeFloor();
-            status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE ? null : disk);
+            status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
             Map<String, List<Double>> measured =
                     facts.options().description().machine().plugins();
             status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))

@@ -2,6 +2,7 @@ package io.zookit.pipeline.role;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.model.Zxid;
+import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.snapshot.DigestLog;
@@ -31,11 +32,12 @@ public final class DivergenceMonitor implements TimedTask {
 
     private static final String SAMPLES = "digest.samples";
     private static final String MISMATCH = "digest.mismatchZxid";
-    private static final String UNCONFIRMED = "digest.unconfirmed";
+    private static final String UNCONFIRMED = DigestReports.UNCONFIRMED;
     private static final String REQUESTED = "digest.requested";
 
     private static final long MISMATCH_INTERVAL_MILLIS = 100;
     private static final long CONFIRMATION_INTERVAL_MILLIS = 1_000;
+    private static final long NOT_OUTVOTED = -1;
 
     private final ServerContext server;
     private final long serverId;
@@ -63,10 +65,10 @@ public final class DivergenceMonitor implements TimedTask {
     private boolean requestedElsewhere;
     private boolean transferRequested;
 
-    /** Whether this member has acted on a quorum's evidence, and has not been confirmed since. */
-    private boolean outvoted;
+    /** The number of repairs when a quorum outvoted this member, or {@link #NOT_OUTVOTED} once it is confirmed again. */
+    private long repairsWhenOutvoted = NOT_OUTVOTED;
 
-    private boolean outvotedInThisTerm;
+    private boolean faultyDigestReported;
 
     public DivergenceMonitor(
             ServerContext server,
@@ -87,6 +89,10 @@ public final class DivergenceMonitor implements TimedTask {
         this.roles = roles;
         this.observedMismatchZxid = digests.comparison().mismatchZxid();
         this.mismatchZxid = observedMismatchZxid;
+        if (mismatchZxid != 0) {
+            // The log does not show whether that transaction came from its own leader or from a later, wrong one.
+            repair.unconfirmed(true);
+        }
         attributes.onReports(this::reported);
     }
 
@@ -144,7 +150,7 @@ public final class DivergenceMonitor implements TimedTask {
         digests.samples().clear();
         attributes.remove(SAMPLES);
         comparing = false;
-        outvotedInThisTerm = false;
+        faultyDigestReported = false;
         changed = true;
     }
 
@@ -216,7 +222,7 @@ public final class DivergenceMonitor implements TimedTask {
 
     private void confirmed(DigestEvidence evidence) {
         repair.unconfirmed(false);
-        outvoted = false;
+        repairsWhenOutvoted = NOT_OUTVOTED;
         // Keep the comparison running while the leader of this epoch, or another member, may still have to be outvoted.
         boolean leaderMayDiffer = observedMismatchZxid > server.role().epochZxid();
         if (!evidence.hasConflict() && !leaderMayDiffer && mismatchZxid != 0) {
@@ -228,11 +234,11 @@ public final class DivergenceMonitor implements TimedTask {
     }
 
     private void outvotedBy(Set<Long> quorum) {
-        if (outvotedInThisTerm) {
+        if (faultyDigestReported || repairsWhenOutvoted == repair.repairCount()) {
             return;
         }
-        outvotedInThisTerm = true;
-        if (outvoted || repair.isAtLimit()) {
+        if (repairsWhenOutvoted != NOT_OUTVOTED) {
+            faultyDigestReported = true;
             LOG.error(
                     "The digest of this server differs from that of the servers {} even after a repair, so the digest itself may be faulty."
                             + " Continuing to serve; compare the data with zkCli.sh diff",
@@ -242,7 +248,7 @@ public final class DivergenceMonitor implements TimedTask {
         LOG.error(
                 "The data of this server has diverged: the servers {} are a quorum with another digest. Serving no clients until it is repaired",
                 quorum);
-        outvoted = true;
+        repairsWhenOutvoted = repair.repairCount();
         roles.dataIncomplete();
         server.ensemble().dataDiverged();
     }

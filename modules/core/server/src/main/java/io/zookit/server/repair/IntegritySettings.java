@@ -1,6 +1,7 @@
 package io.zookit.server.repair;
 
 import io.zookit.config.Config;
+import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
 import io.zookit.integrity.IntegrityOptions;
@@ -22,7 +23,14 @@ public final class IntegritySettings {
                 .or(() -> config.entry("forceSync"))
                 .flatMap(entry -> ValueText.flag(config.meaning(entry)))
                 .orElse(true);
-        return new IntegrityOptions(
-                repairable ? config.ensemble().members().size() : 0, forceSync, config.flag("repair.auto"));
+        return new IntegrityOptions(repairable ? members(config) : 0, forceSync, config.flag("repair.auto"));
+    }
+
+    /** Other observers do not count, because they cannot lead. An embedded server may not know its id yet. */
+    private static int members(Config config) {
+        return (int) config.ensemble().members().values().stream()
+                .filter(member -> member.role() == Ensemble.Role.PARTICIPANT
+                        || member.id() == config.serverId().orElse(member.id()))
+                .count();
     }
 }

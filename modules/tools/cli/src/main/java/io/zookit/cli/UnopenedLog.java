@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the log of a storage that cannot be opened, file by file, up to the first damage. Its range of zxids is unknown. */
-record ArchivedLog(StorageArchive archive) implements TransactionLog {
+record UnopenedLog(StorageArchive archive) implements TransactionLog {
 
     @Override
     public long firstZxid() {
