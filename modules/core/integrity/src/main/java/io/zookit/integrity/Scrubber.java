@@ -2,6 +2,7 @@ package io.zookit.integrity;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -82,6 +83,9 @@ public final class Scrubber {
         repair.damageFound();
         LOG.warn("A file that a restart needs is damaged: {}. Writing a new snapshot", damage.description());
         damagedLogZxid = damage.cost() == Damage.Cost.STATE ? storage.log().lastZxid() : 0;
+        if (damagedLogZxid != 0) {
+            showDamageToTheLog();
+        }
         for (int attempt = 1; attempt <= SNAPSHOTS_MAX; attempt++) {
             long zxid = snapshot();
             if ((damagedLogZxid == 0 || attempt == SNAPSHOTS_MAX) && confirm().isEmpty()) {
@@ -116,6 +120,18 @@ public final class Scrubber {
             }
         }
         return zxid;
+    }
+
+    /** Reads the open log, which may defer a roll unless it has seen the damage itself. */
+    private void showDamageToTheLog() {
+        List<Long> snapshots = storage.snapshots().zxids();
+        try (LogReader reader = storage.log().read(snapshots.isEmpty() ? 0 : snapshots.get(0))) {
+            while (reader.next() && reader.zxid() < damagedLogZxid) {
+                checkAborted.run();
+            }
+        } catch (StorageException expected) {
+            LOG.debug("The open log confirms the damage: {}", expected.getMessage());
+        }
     }
 
     private boolean hasNewFileFor(long snapshotZxid, StorageArchive archive) {
