@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
@@ -128,7 +128,7 @@ final class DamageInjector {
         if (after.lastZxid() < durableZxid) {
             throw server.breaks("I34", "accepts data without " + Zxid.text(durableZxid) + " after " + what);
         }
-        SortedSet<Long> gaps = gaps(after);
+        NavigableSet<Long> gaps = gaps(after);
         if (position.stream().skip(POSITION_FIXED_FIELDS).anyMatch(gaps::contains)) {
             throw server.breaks("I34", "accepts a log that skips " + Zxid.text(gaps.last()) + " after " + what);
         }
@@ -139,9 +139,9 @@ final class DamageInjector {
     }
 
     /** Returns the committed zxids that a recovery would skip. */
-    private SortedSet<Long> gaps(StoredDataView data) {
+    private NavigableSet<Long> gaps(StoredDataView data) {
         long snapshotZxid = data.validSnapshotZxid();
-        SortedSet<Long> gaps = new TreeSet<>();
+        NavigableSet<Long> gaps = new TreeSet<>();
         world.checkers.history().txns().stream()
                 .map(StoredTxn::zxid)
                 .filter(zxid -> zxid > snapshotZxid && zxid < data.lastZxid())
