@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Crosses every kind of file with every kind of damage. No client may miss an acknowledged znode. */
 @Tag("slow")
@@ -43,6 +43,12 @@ class DamageSweepTest {
 
     private final Znodes znodes = new Znodes();
     private final List<DirectoryImage> earlier = new ArrayList<>();
+
+    static List<Layout> layouts() {
+        return Boolean.getBoolean("zookit.sweep.all")
+                ? List.of(Layout.values())
+                : List.of(Layout.RECORDS, Layout.FILES);
+    }
 
     /** Writes the data of one run of a server. The newest snapshot is followed by several epochs and log files. */
     private void fill(int run, Server server) throws IOException {
@@ -88,7 +94,7 @@ class DamageSweepTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("layouts")
     void standaloneServerServesEverythingOrNamesTheDamage(Layout layout) throws IOException {
         DirectoryImage killed = killedStandalone(layout);
         sweep(killed, THREADS, cell -> {
@@ -127,7 +133,7 @@ class DamageSweepTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("layouts")
     void runningServerReplacesADamagedFile(Layout layout) throws IOException {
         DirectoryImage killed = killedStandalone(layout);
         sweep(killed, 2 * THREADS, cell -> {
@@ -148,7 +154,7 @@ class DamageSweepTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("layouts")
     void memberRepairsItselfAndNeverHelpsALaggingOne(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             Server damaged = ensemble.server(1);
