@@ -253,7 +253,7 @@ public final class DataRepair implements AutoCloseable {
     /**
      * Records what the log contains, if that has changed. A failure is logged, because it only weakens later checks.
      *
-     * @param withEnd whether to include the end of the log, which must not be truncated meanwhile. A running member omits
+     * @param withEnd whether to include the end of the log, which must not be truncated concurrently. A running member omits
      *     it, because it saves its commit floor
      */
     public void savePosition(boolean withEnd) {

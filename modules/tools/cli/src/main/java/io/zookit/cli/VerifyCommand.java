@@ -163,7 +163,7 @@ final class VerifyCommand extends ToolCommand {
                 .orElse(0L);
     }
 
-    /** @param purged whether a running server has deleted the files meanwhile */
+    /** @param purged whether a running server has deleted the files during the check */
     private boolean check(String what, BooleanSupplier purged, Supplier<String> reading) {
         try {
             out().println(what + ": valid, " + reading.get());

@@ -57,7 +57,7 @@ class EventLoopLincheckTest {
         });
     }
 
-    /** Stops the loop after the second event. Time stands still, so no timer can make up for a lost wakeup. */
+    /** Stops the loop after the second event. The clock is fixed, so no timer can hide a lost wakeup. */
     private static final class Driver implements EventLoop.Handler, ServerClock {
         private final Semaphore permit = new Semaphore(0);
         private Throwable failure;

@@ -58,7 +58,7 @@ final class SegmentGaps {
             }
             return false;
         } catch (StorageException unreadable) {
-            // Nobody can be synchronized from this segment. A reader that needs it reports the reason.
+            // No learner can be synchronized from this segment. A reader that needs it reports the reason.
             return false;
         }
     }

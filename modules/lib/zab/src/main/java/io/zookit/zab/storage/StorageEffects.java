@@ -44,7 +44,7 @@ public interface StorageEffects {
         truncate(0);
     }
 
-    /** Returns whether the driver allows {@link #setDataAside} now. If not, the node asks again later. */
+    /** Returns whether the driver allows {@link #setDataAside} now. If not, the node retries later. */
     default boolean maySetDataAside() {
         return false;
     }

@@ -5,7 +5,7 @@ import io.zookit.model.Check;
 /**
  * A durable marker which records that this server has not yet been fully synchronized by a leader. The marker is saved
  * before synchronization stores any data, and removed when synchronization completes. Without it, a server that
- * restarts during synchronization could not tell that its data is incomplete. The marker has three values:
+ * restarts during synchronization could not detect that its data is incomplete. The marker has three values:
  *
  * <ul>
  *   <li>{@link Unsynced#DAMAGED}: like {@code YES}, but the server still holds data that it cannot trust. It sets that data
