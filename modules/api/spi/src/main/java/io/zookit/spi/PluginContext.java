@@ -44,6 +44,11 @@ public interface PluginContext {
      */
     default void measure(String metric, DoubleSupplier number) {}
 
+    /** Returns the division of the server's memory. A plugin sizes its buffers by it, because the server may not have the whole JVM. */
+    default MemoryBudget memoryBudget() {
+        return MemoryBudget.ofThisJvm();
+    }
+
     /** Returns the directory for snapshots and small values ({@code dataDir}). Only storage plugins write to it. */
     Path dataDirectory();
 

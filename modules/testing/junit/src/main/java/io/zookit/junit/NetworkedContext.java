@@ -1,5 +1,6 @@
 package io.zookit.junit;
 
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
@@ -44,5 +45,10 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     @Override
     public Path logDirectory() {
         return context.logDirectory();
+    }
+
+    @Override
+    public MemoryBudget memoryBudget() {
+        return context.memoryBudget();
     }
 }
