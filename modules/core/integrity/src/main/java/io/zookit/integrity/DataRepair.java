@@ -87,7 +87,10 @@ public final class DataRepair implements AutoCloseable {
         }
         storage.replace(ActiveData.of(files, values.problems().keySet()));
         restoreRedundant(values);
-        if (options.isMember() && values.problems().containsKey(StoredValues.POSITION)) {
+        // A crash may have come between storing the leader's snapshot and marking it as unconfirmed.
+        boolean wasCopying =
+                values.isIncomplete() && files.snapshots().zxids().stream().anyMatch(zxid -> zxid != 0);
+        if (options.isMember() && (wasCopying || values.problems().containsKey(StoredValues.POSITION))) {
             unconfirmed(true);
         }
     }

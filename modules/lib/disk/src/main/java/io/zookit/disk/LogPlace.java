@@ -92,7 +92,7 @@ public final class LogPlace {
 
     /** Returns the exception to throw if the marker exists but the log directory contains no log. */
     StorageException missing() {
-        return configured.equals(noted)
+        return corrupt || configured.equals(noted)
                 ? new CorruptStorageException(
                         log + " contains no log file, but " + data.resolve(NAME) + " records that it had one")
                 : misconfigured();

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.zip.Adler32;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +24,15 @@ public final class SnapshotInput {
      */
     private static final int INITIAL_BYTES_MAX = 1 << 20;
 
+    private static final int LONG_VALUE_BYTES = 4 << 20;
+
     private final @Nullable InputStream in;
     private final long valueBytesMax;
     private final Adler32 sum = new Adler32();
     private final ByteBuffer buffer;
     private int summedUpTo;
     private long offset;
+    private BooleanSupplier keepsLongValue = () -> true;
 
     /**
      * Creates a reader for a stored snapshot, whose values may have any length.
@@ -55,6 +59,14 @@ public final class SnapshotInput {
         this.in = null;
         this.buffer = arrived;
         this.valueBytesMax = valueBytesMax;
+    }
+
+    /**
+     * Sets a check that runs before each value of several megabytes, whose length may be corrupt. If it returns false, the
+     * value counts toward the checksum, but only its beginning is returned.
+     */
+    public void beforeLongValue(BooleanSupplier keeps) {
+        keepsLongValue = keeps;
     }
 
     long valueBytesMax() {
@@ -95,6 +107,13 @@ public final class SnapshotInput {
         if (length > valueBytesMax) {
             throw new SnapshotFormatException("a value of " + length + " bytes at offset " + offset()
                     + " exceeds the limit of " + valueBytesMax + " bytes");
+        }
+        if (length > LONG_VALUE_BYTES && !keepsLongValue.getAsBoolean()) {
+            byte[] beginning = read(BUFFER_BYTES);
+            for (int left = length - BUFFER_BYTES; left > 0; ) {
+                left -= read(Math.min(left, BUFFER_BYTES)).length;
+            }
+            return beginning;
         }
         return length == -1 ? null : read(length);
     }

@@ -195,9 +195,6 @@ class DamageSweepTest {
                     if (damaged.start().command("memb").contains("integrity=damaged")) {
                         assertFalse(cell.harmless());
                         intact.start();
-                    } else if (cell.file().endsWith("value.logLinks")) {
-                        // A documented limit: without this value, the member cannot send its log across an epoch.
-                        intact.start();
                     }
                     znodes.assertComplete(lagging);
                     znodes.assertComplete(damaged);

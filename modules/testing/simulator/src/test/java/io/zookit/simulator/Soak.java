@@ -72,6 +72,8 @@ public final class Soak {
                     "seed " + seed + ": " + Shrinker.shrink(failure, 40).getMessage();
             failures.add(description);
             System.out.println(description);
+        } catch (RuntimeException crash) {
+            throw new IllegalStateException("seed " + seed + " crashed", crash);
         }
     }
 

@@ -10,7 +10,6 @@ import io.zookit.model.Acl;
 import io.zookit.snapshot.SnapshotFormatException;
 import io.zookit.snapshot.SnapshotInput;
 import io.zookit.snapshot.SnapshotReader;
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
@@ -33,8 +32,6 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     /** File name suffix of Snappy-compressed snapshots. */
     static final String SNAPPY = ".snappy";
-
-    private static final long VALUE_LIMIT_MIN = 16L << 20;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -154,26 +151,9 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         }
         Path path = directory.resolve(found.get(0).name());
         AclRecordingSink listed = lists.isEmpty() ? new AclRecordingSink(sink) : null;
-        try (DiskFile file = disk.open(path, DiskCalls.Access.READ)) {
-            read(file, path, found.get(0), listed == null ? sink : listed);
-        } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
-        }
+        new SnapshotFileReader(disk, path, found.get(0).zxid()).read(listed == null ? sink : listed);
         if (listed != null) {
             remember(listed.lists());
-        }
-    }
-
-    private static void read(DiskFile file, Path path, FileNames.Numbered name, SnapshotSink sink) throws IOException {
-        SnapshotInput in = null;
-        try {
-            // A corrupt length must not make the reader buffer the rest of the file.
-            long valueBytesMax = name.packing().isEmpty() ? Math.max(file.length(), VALUE_LIMIT_MIN) : Long.MAX_VALUE;
-            in = new SnapshotInput(SnapshotCompression.decompress(name.name(), DiskStreams.input(file)), valueBytesMax);
-            new SnapshotReader(in, name.zxid(), sink).read();
-        } catch (SnapshotFormatException | EOFException | ZipException e) {
-            String place = in == null ? "its beginning" : "offset " + in.offset();
-            throw new CorruptStorageException(path + " is damaged at " + place + ": " + e.getMessage(), e);
         }
     }
 
