@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param znodes the number of znodes that the memory trial loads
  * @param shape the name of the large tree's {@link TreeShape}
  * @param measures the number of rounds of each selected measure of the large tree
+ * @param capacity the options of the capacity comparison, or {@code null} in other modes
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
  * @param slowDiskSource the C source of the library that delays file syncs, or {@code null} if the trial needs none
@@ -41,6 +42,7 @@ record BenchmarkOptions(
         int znodes,
         String shape,
         Map<LargeTreeMeasure, Integer> measures,
+        @Nullable CapacityOptions capacity,
         Path directory,
         @Nullable Path chart,
         @Nullable Path slowDiskSource) {
@@ -65,6 +67,8 @@ record BenchmarkOptions(
               --large              restart, new follower, snapshots, heap and crash recovery with a tree of --znodes and --shape.
                                    List the oldest build last. Keeps the trees in --directory for later runs
               --large-follower     short for --large --only follower
+              --capacity           the largest load of each kind that three servers carry through a snapshot and a leader change
+              --capacity-table     prints the table of --results without measuring
               --growth             CPU time of requests as znodes, children, sessions and watches grow; --chart FILE.svg draws it
               --profile            CPU time and top frames of each thread, for the rows of --only
               --ensemble-profile   the same on three servers
@@ -76,7 +80,12 @@ record BenchmarkOptions(
                                    sessions, watches, children-N, discovery, and get-in-N, set-in-N, create-in-N, delete-in-N and
                                    list-in-N (directories of N children); the suffix @3 selects three servers. --all also accepts
                                    the prefix cold-, restart@3, failover@3, and the groups targets, basics and directories.
-                                   --large accepts restart, follower, snapshot, stall, heap and crash, each with an optional :ROUNDS
+                                   --large accepts restart, follower, snapshot, stall, heap and crash, each with an optional :ROUNDS.
+                                   --capacity accepts znodes, values, ephemerals-one, ephemerals-many, watches-one, watches-many,
+                                   connections, reconnects, request, listing and missed-log. NAME:SIZE starts the search at a
+                                   size, and NAME=SIZE tests only that size
+              --heaps LIST         the heap sizes of --capacity in MB (256,1024)
+              --results FILE       --capacity appends its figures to this file, and prints the table of the whole file
               --rounds N           measurements on each server (3; 5 with --all)
               --seconds N          length of one measurement, such as 0.5 (4; 1 with --all; 20 with --isolation, --large,
                                    --snapshots and --profile)
@@ -119,6 +128,8 @@ record BenchmarkOptions(
         COMEBACK,
         GROWTH,
         LARGE,
+        CAPACITY,
+        CAPACITY_TABLE,
         PROFILE,
         ENSEMBLE_PROFILE,
         TLS_PROFILE;
@@ -178,6 +189,8 @@ record BenchmarkOptions(
                     values.put("--only", "follower");
                 }
                 case "--set" -> settings.add(valueAfter(words, index++));
+                case "--capacity" -> mode = Mode.CAPACITY;
+                case "--capacity-table" -> mode = Mode.CAPACITY_TABLE;
                 case "--growth" -> mode = Mode.GROWTH;
                 case "--profile" -> mode = Mode.PROFILE;
                 case "--ensemble-profile" -> mode = Mode.ENSEMBLE_PROFILE;
@@ -193,6 +206,8 @@ record BenchmarkOptions(
                         "--znodes",
                         "--shape",
                         "--chart",
+                        "--heaps",
+                        "--results",
                         "--java",
                         "--directory",
                         "--zookit-home",
@@ -201,8 +216,9 @@ record BenchmarkOptions(
                 default -> throw new IllegalArgumentException("'%s' is not known.%n%s".formatted(word, USAGE));
             }
         }
-        List<ServerCommand> servers =
-                mode == Mode.LOAD ? List.of() : servers(mode, values, further, distributions, java);
+        List<ServerCommand> servers = mode == Mode.LOAD || mode == Mode.CAPACITY_TABLE
+                ? List.of()
+                : servers(mode, values, further, distributions, java);
         for (String setting : settings) {
             servers = withSetting(servers, setting);
         }
@@ -212,10 +228,14 @@ record BenchmarkOptions(
         TreeShape.named(shape);
         String only = values.get("--only");
         boolean hasRows = mode == Mode.ALL || mode == Mode.LOAD || mode.isProfile();
+        boolean isCapacity = mode == Mode.CAPACITY || mode == Mode.CAPACITY_TABLE;
+        if (mode == Mode.CAPACITY_TABLE && !values.containsKey("--results")) {
+            throw new IllegalArgumentException("--capacity-table needs --results");
+        }
         return new BenchmarkOptions(
                 mode,
                 servers,
-                only == null || hasRows || mode == Mode.LARGE ? standard(mode) : Scenario.parseAll(only),
+                only == null || hasRows || isCapacity || mode == Mode.LARGE ? standard(mode) : Scenario.parseAll(only),
                 hasRows ? rows(mode, only) : List.of(),
                 rounds,
                 seconds(values.getOrDefault("--seconds", Integer.toString(mode.defaultSeconds()))),
@@ -228,6 +248,10 @@ record BenchmarkOptions(
                 mode == Mode.LARGE
                         ? LargeTreeMeasure.parseAll(only == null ? LargeTreeMeasure.STANDARD : only, rounds)
                         : Map.of(),
+                isCapacity
+                        ? CapacityOptions.parse(
+                                only, values.getOrDefault("--heaps", "256,1024"), values.get("--results"))
+                        : null,
                 Path.of(values.getOrDefault("--directory", "target/servers")),
                 values.containsKey("--chart") ? Path.of(values.get("--chart")) : null,
                 mode == Mode.ISOLATION ? Path.of(needed(values, "--slow-disk-source")) : null);
@@ -328,7 +352,11 @@ record BenchmarkOptions(
     }
 
     private static int number(Map<String, String> values, String name, int standard) {
-        String value = values.getOrDefault(name, Integer.toString(standard));
+        return number(name, values.getOrDefault(name, Integer.toString(standard)));
+    }
+
+    /** Parses a positive number in the value of the named option. */
+    static int number(String name, String value) {
         try {
             int number = Integer.parseInt(value);
             if (number > 0) {

@@ -18,7 +18,7 @@ final class ClientSocket implements AutoCloseable {
      */
     private static final int SESSION_TIMEOUT_MILLIS = 600_000;
 
-    private static final int LONGEST_WAIT_MILLIS = 300_000;
+    static final int LONGEST_WAIT_MILLIS = 300_000;
     private static final int LONGEST_REPLY_BYTES = 1 << 20;
     private static final int CREATES_IN_FLIGHT = 500;
     private static final int NODE_EXISTS = -110;
@@ -30,9 +30,11 @@ final class ClientSocket implements AutoCloseable {
     private static final int PASSWORD_OFFSET = 20;
     private static final int ERROR_OFFSET = 12;
     private static final int REPLY_HEADER_BYTES = 16;
+    private static final int MULTI_HEADER_BYTES = 9;
+    private static final int FAILED_OPERATION = -1;
 
     private final SocketChannel channel;
-    private final SessionKey session;
+    private SessionKey session;
     private int lastXid;
 
     private ClientSocket(SocketChannel channel, SessionKey session) {
@@ -61,22 +63,40 @@ final class ClientSocket implements AutoCloseable {
 
     /** Like {@link #resume}, with the given timeout for each response. */
     static ClientSocket connect(InetSocketAddress address, SessionKey before, int timeoutMillis) throws IOException {
+        ClientSocket socket = beginConnect(address, before, timeoutMillis);
+        try {
+            socket.finishConnect();
+            return socket;
+        } catch (IOException | RuntimeException failure) {
+            socket.close();
+            throw failure;
+        }
+    }
+
+    /** Connects and sends the connect request. Call {@link #finishConnect} before reading any other response. */
+    static ClientSocket beginConnect(InetSocketAddress address, SessionKey before, int timeoutMillis)
+            throws IOException {
         SocketChannel channel = SocketChannel.open(address);
         try {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.socket().setSoTimeout(timeoutMillis);
             send(channel, RequestFrames.connect(SESSION_TIMEOUT_MILLIS, before));
-            ByteBuffer answer = receive(channel, CONNECT_RESPONSE_BYTES);
-            if (answer.getInt(TIMEOUT_OFFSET) <= 0 || answer.getLong(SESSION_OFFSET) == 0) {
-                throw new SessionLostException("the server at " + address + " refused the session");
-            }
-            byte[] password = new byte[SessionKey.PASSWORD_BYTES];
-            answer.get(PASSWORD_OFFSET, password);
-            return new ClientSocket(channel, new SessionKey(answer.getLong(SESSION_OFFSET), password));
+            return new ClientSocket(channel, before);
         } catch (IOException | RuntimeException failure) {
             channel.close();
             throw failure;
         }
+    }
+
+    /** Waits for the connect response. */
+    void finishConnect() throws IOException {
+        ByteBuffer answer = receive(channel, CONNECT_RESPONSE_BYTES);
+        if (answer.getInt(TIMEOUT_OFFSET) <= 0 || answer.getLong(SESSION_OFFSET) == 0) {
+            throw new SessionLostException("the server at " + channel.getRemoteAddress() + " refused the session");
+        }
+        byte[] password = new byte[SessionKey.PASSWORD_BYTES];
+        answer.get(PASSWORD_OFFSET, password);
+        session = new SessionKey(answer.getLong(SESSION_OFFSET), password);
     }
 
     /** Returns the credentials for resuming the session on another connection. */
@@ -157,12 +177,43 @@ final class ClientSocket implements AutoCloseable {
         send(channel, frame);
     }
 
-    /** Reads the next response, and throws if it reports an error. */
-    void receiveSuccess() throws IOException {
-        int error = receive(channel, REPLY_HEADER_BYTES).getInt(ERROR_OFFSET);
-        if (error != 0) {
-            throw new ProtocolException("a request failed with error " + error);
+    /**
+     * Reads the next response or event, of any length, and returns its body.
+     *
+     * @throws RequestRefusedException if it reports an error
+     */
+    ByteBuffer receiveSuccess() throws IOException {
+        ByteBuffer reply = receive(channel, REPLY_HEADER_BYTES, Integer.MAX_VALUE);
+        if (reply.getInt(ERROR_OFFSET) != 0) {
+            throw new RequestRefusedException(reply.getInt(ERROR_OFFSET));
         }
+        return reply.position(REPLY_HEADER_BYTES).slice();
+    }
+
+    /** Like {@link #receiveSuccess} for a multi, whose errors are in the body. */
+    void receiveMultiSuccess() throws IOException {
+        checkMulti(receiveSuccess());
+    }
+
+    /** Throws if a response body is that of a failed multi. */
+    static void checkMulti(ByteBuffer results) throws RequestRefusedException {
+        for (int at = 0; results.getInt(at) == FAILED_OPERATION; at += MULTI_HEADER_BYTES + Integer.BYTES) {
+            int error = results.getInt(at + MULTI_HEADER_BYTES);
+            if (error != 0) {
+                throw new RequestRefusedException(error);
+            }
+        }
+    }
+
+    /** Sends a request, and returns the body of its successful response. */
+    ByteBuffer call(ByteBuffer frame) throws IOException {
+        sendNumbered(frame);
+        return receiveSuccess();
+    }
+
+    /** Sends a request with the next xid, without waiting for its response. */
+    void sendNumbered(ByteBuffer frame) throws IOException {
+        send(frame.putInt(RequestFrames.XID_OFFSET, ++lastXid));
     }
 
     /** Returns the channel for further non-blocking use. Xids continue after {@link #lastXid}. */
@@ -204,10 +255,14 @@ final class ClientSocket implements AutoCloseable {
     }
 
     private static ByteBuffer receive(SocketChannel channel, int atLeastBytes) throws IOException {
+        return receive(channel, atLeastBytes, LONGEST_REPLY_BYTES);
+    }
+
+    private static ByteBuffer receive(SocketChannel channel, int atLeastBytes, int atMostBytes) throws IOException {
         // The stream honors the socket timeout; the channel does not.
         InputStream stream = channel.socket().getInputStream();
         int length = ByteBuffer.wrap(exactly(stream, 4)).getInt();
-        if (length < atLeastBytes || length > LONGEST_REPLY_BYTES) {
+        if (length < atLeastBytes || length > atMostBytes) {
             throw new ProtocolException("the server announces a reply of " + length + " bytes");
         }
         return ByteBuffer.wrap(exactly(stream, length));

@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * The command-line entry point. Prints progress to standard error and tables to standard output. Exits with code 2 if
- * the arguments are invalid.
+ * the arguments are invalid, and with code 1 if a trial fails.
  */
 final class Main {
     private static final int ENSEMBLE_SIZE = 3;
@@ -49,6 +49,11 @@ final class Main {
                     case START -> new StartTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();
                     case LARGE -> new LargeTreeTrial(options, java, System.err).run();
+                    case CAPACITY -> capacity(options);
+                    case CAPACITY_TABLE ->
+                        CapacityTable.read(Objects.requireNonNull(Objects.requireNonNull(options.capacity())
+                                        .results()))
+                                .print();
                     case GROWTH -> new GrowthTrial(options, System.err).run();
                     case PROFILE ->
                         new ProfileTrial(options, java, row -> servers(options, row.members()), System.err).run();
@@ -57,6 +62,15 @@ final class Main {
                     case TLS_PROFILE -> new ProfileTrial(options, java, row -> secure, System.err).run();
                 };
         System.out.println(report);
+    }
+
+    private static String capacity(BenchmarkOptions options) throws IOException, InterruptedException {
+        CapacityTrial.Report report = new CapacityTrial(options, System.err).run();
+        if (!report.complete()) {
+            System.out.println(report.table());
+            System.exit(1);
+        }
+        return report.table();
     }
 
     private static String compare(BenchmarkOptions options, AlternatingServers.Starting<LoadTarget> starting)

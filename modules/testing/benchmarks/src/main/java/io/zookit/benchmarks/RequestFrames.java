@@ -20,6 +20,7 @@ final class RequestFrames {
     private static final int ALL_PERMISSIONS = 31;
     private static final int ANY_VERSION = -1;
     private static final int PERSISTENT = 0;
+    private static final int EPHEMERAL = 1;
     private static final int PERSISTENT_SEQUENTIAL = 2;
     private static final int NO_OPERATION = -1;
     private static final int NO_ERROR_YET = -1;
@@ -79,6 +80,18 @@ final class RequestFrames {
             case MIXED, MULTI -> throw new IllegalArgumentException("no single request is " + workload);
         }
         return seal(frame);
+    }
+
+    /** Encodes the creation of an ephemeral znode, with xid 0. */
+    static ByteBuffer createEphemeral(String path, int valueBytes) {
+        ByteBuffer frame = of(Workload.CREATE, 0, path, valueBytes);
+        return frame.putInt(frame.limit() - Integer.BYTES, EPHEMERAL);
+    }
+
+    /** Returns the length-prefixed data that a request with {@code valueBytes} writes. */
+    static ByteBuffer value(int valueBytes) {
+        return putValue(ByteBuffer.allocate(Integer.BYTES + valueBytes), valueBytes)
+                .flip();
     }
 
     /** Combines encoded requests into a multi with xid 0. */

@@ -89,6 +89,24 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
         return new ServerCommand(otherName, words, more, settings);
     }
 
+    /**
+     * Returns a copy with additional JVM options, which take precedence.
+     *
+     * @throws IllegalArgumentException if the command is neither a Zookit distribution nor {@code java -cp}
+     */
+    ServerCommand withJavaOptions(List<String> options) {
+        String flags = environment.get("SERVER_JVMFLAGS");
+        if (flags != null) {
+            return with(name, "SERVER_JVMFLAGS", flags + " " + String.join(" ", options));
+        }
+        if (!words.contains("-cp")) {
+            throw new IllegalArgumentException("cannot add JVM options to " + name + ": its command has no -cp");
+        }
+        List<String> more = new ArrayList<>(words);
+        more.addAll(words.indexOf("-cp"), options);
+        return new ServerCommand(name, more, environment, settings);
+    }
+
     /** Returns a copy with an additional configuration key. */
     ServerCommand withSetting(String key, String value) {
         Map<String, String> more = new LinkedHashMap<>(settings);

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
@@ -13,12 +14,12 @@ import java.util.stream.Collectors;
  * the group deletes the directories.
  */
 final class ServerGroup implements LoadTarget {
-    private static final int LEADER_TRIES = 300;
+    private static final int LEADER_TRIES = 1_800;
     private static final long LEADER_PAUSE_MILLIS = 100;
 
     private final ServerCommand command;
     private final List<ServerSite> sites = new ArrayList<>();
-    private final List<ServerProcess> servers = new ArrayList<>();
+    private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
 
     private ServerGroup(ServerCommand command) {
         this.command = command;
@@ -47,7 +48,7 @@ final class ServerGroup implements LoadTarget {
         ServerGroup group = new ServerGroup(command);
         try {
             for (int number = 0; number < size; number++) {
-                group.sites.add(ServerSite.below(parent));
+                group.sites.add(ServerSite.below(parent, group.sites));
             }
             if (size > 1) {
                 ServerSite.join(group.sites);
@@ -69,7 +70,8 @@ final class ServerGroup implements LoadTarget {
     /** Returns the index of the leader. */
     int leader() throws IOException {
         for (int place = 0; place < servers.size(); place++) {
-            if (FourLetterClient.ask(sites.get(place).address(), "srvr").contains("Mode: leader")) {
+            if (servers.get(place).isAlive()
+                    && FourLetterClient.ask(sites.get(place).address(), "srvr").contains("Mode: leader")) {
                 return place;
             }
         }
@@ -82,12 +84,17 @@ final class ServerGroup implements LoadTarget {
             try {
                 return leader();
             } catch (IOException notYet) {
-                if (left == 0) {
+                if (left == 0 || servers.stream().noneMatch(ServerProcess::isAlive)) {
                     throw notYet;
                 }
                 Thread.sleep(LEADER_PAUSE_MILLIS);
             }
         }
+    }
+
+    /** Returns the latest process of each server. Thread-safe. */
+    List<ServerProcess> servers() {
+        return List.copyOf(servers);
     }
 
     ServerSite site(int place) {
@@ -102,6 +109,13 @@ final class ServerGroup implements LoadTarget {
     /** Kills a server to simulate a crash. */
     void kill(int place) throws InterruptedException {
         servers.get(place).kill();
+    }
+
+    /** Kills all servers. Thread-safe. */
+    void killAll() throws InterruptedException {
+        for (ServerProcess server : servers) {
+            server.kill();
+        }
     }
 
     /** Suspends a server with SIGSTOP to simulate the loss of its host. */
@@ -122,7 +136,8 @@ final class ServerGroup implements LoadTarget {
 
     /** Restarts a stopped server, and waits until it has created a session and responded to a request. */
     void restart(int place) throws IOException, InterruptedException {
-        servers.set(place, ServerProcess.start(command, sites.get(place)));
+        servers.set(place, ServerProcess.launch(command, sites.get(place)));
+        awaitSession(place);
     }
 
     @Override

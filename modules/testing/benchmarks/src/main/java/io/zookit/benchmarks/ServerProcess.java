@@ -25,6 +25,7 @@ final class ServerProcess implements LoadTarget {
     private final String name;
     private final Process process;
     private final ServerSite site;
+    private volatile boolean stopped;
 
     private ServerProcess(String name, Process process, ServerSite site) {
         this.name = name;
@@ -92,6 +93,11 @@ final class ServerProcess implements LoadTarget {
         return process.isAlive();
     }
 
+    /** Returns whether the process has ended although it was neither killed nor closed. Thread-safe. */
+    boolean hasCrashed() {
+        return !process.isAlive() && !stopped;
+    }
+
     /** Returns the {@code -X} options of the process, including those that its start script added. */
     String jvmOptions() {
         return Stream.of(process.info().commandLine().orElse("").split(" (?=-\\D)", -1))
@@ -128,12 +134,14 @@ final class ServerProcess implements LoadTarget {
 
     /** Kills the process to simulate a crash. */
     void kill() throws InterruptedException {
+        stopped = true;
         process.destroyForcibly();
         process.waitFor(LONGEST_END_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
+        stopped = true;
         process.destroy();
         try {
             if (!process.waitFor(LONGEST_END_SECONDS, TimeUnit.SECONDS)) {

@@ -8,10 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,10 +30,15 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
 
     /** Creates a site under {@code parent}, which also selects the disk. */
     static ServerSite below(Path parent) throws IOException {
+        return below(parent, List.of());
+    }
+
+    /** Like {@link #below(Path)}, with a port that differs from those of other sites whose servers have not started. */
+    static ServerSite below(Path parent, List<ServerSite> others) throws IOException {
         Path directory =
                 Files.createTempDirectory(Files.createDirectories(parent).toAbsolutePath(), "server-");
-        ServerSite site =
-                new ServerSite(directory, new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort()));
+        ServerSite site = new ServerSite(
+                directory, new InetSocketAddress(InetAddress.getLoopbackAddress(), freePort(clientPorts(others))));
         site.configure(Map.of());
         return site;
     }
@@ -78,8 +86,9 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         Map<String, String> members = new LinkedHashMap<>();
         members.put("initLimit", "10");
         members.put("syncLimit", "5");
+        Set<Integer> taken = clientPorts(sites);
         for (int place = 0; place < sites.size(); place++) {
-            members.put("server." + (place + 1), "127.0.0.1:" + freePort() + ":" + freePort());
+            members.put("server." + (place + 1), "127.0.0.1:" + freePort(taken) + ":" + freePort(taken));
         }
         for (int place = 0; place < sites.size(); place++) {
             ServerSite site = sites.get(place);
@@ -101,6 +110,19 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
                 Files.deleteIfExists(file);
             }
         }
+    }
+
+    private static Set<Integer> clientPorts(List<ServerSite> sites) {
+        return sites.stream().map(site -> site.address().getPort()).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Adds a new port to {@code taken} and returns it. The system may offer a port repeatedly until it is bound. */
+    private static int freePort(Set<Integer> taken) throws IOException {
+        int port = freePort();
+        while (!taken.add(port)) {
+            port = freePort();
+        }
+        return port;
     }
 
     static int freePort() throws IOException {

@@ -20,6 +20,7 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final long POLL_MILLIS = 10;
     private static final long ACCEPT_MILLIS = 1_500;
+    private static final int NO_PORT = 0;
 
     /** The elapsed time of a snapshot, and the CPU time that the server used in it. */
     record Cost(double seconds, double cpuSeconds) {}
@@ -37,6 +38,11 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
                 "admin.rateLimiterIntervalInMS",
                 "1"));
         return new SnapshotTrigger(site, port);
+    }
+
+    /** Returns a trigger for a server whose admin port is disabled. */
+    static SnapshotTrigger withoutAdminPort(ServerSite site) {
+        return new SnapshotTrigger(site, NO_PORT);
     }
 
     /** Starts a snapshot and waits until its file is complete. */
@@ -64,9 +70,12 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
         return new Cost((System.nanoTime() - began) / 1e9, (ProcessCpu.nanos(server.id()) - cpuBefore) / 1e9);
     }
 
-    /** Returns whether the server accepted the request, which it does by renaming the file. */
+    /** Returns false if the admin command is needed, because the server did not accept the request by renaming the file. */
     private boolean requestByFile() throws IOException, InterruptedException {
         Path request = Files.createFile(site.data().resolve("snapshot-request"));
+        if (adminPort == NO_PORT) {
+            return true;
+        }
         for (long waited = 0; waited < ACCEPT_MILLIS && Files.exists(request); waited += POLL_MILLIS) {
             Thread.sleep(POLL_MILLIS);
         }
