@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 
 /** Runs schedules both as planned and on an ensemble of only Apache ZooKeeper members, and tabulates the {@link Disruption} of each kind of fault. */
 final class AvailabilityComparison {
@@ -25,7 +26,7 @@ final class AvailabilityComparison {
     private AvailabilityComparison() {}
 
     /** Returns the schedules for the table in {@code docs/internals/measurements.md}. */
-    static List<FaultSchedule> standardSchedules() {
+    private static List<FaultSchedule> standardSchedules() {
         FaultSchedule three = FaultSchedule.of(BUILD, BUILD, BUILD).with(Timing.COMPARISON);
         return List.of(
                 three.with(List.of(
@@ -58,7 +59,63 @@ final class AvailabilityComparison {
                         .with(List.of(
                                 step(Kind.PAUSE, Target.LEADER, SHORT_MILLIS),
                                 step(Kind.KILL, Target.LEADER, MEDIUM_MILLIS),
-                                step(Kind.TRANSFER, Target.LEADER, SHORT_MILLIS))));
+                                step(Kind.TRANSFER, Target.LEADER, SHORT_MILLIS))),
+                three.with(List.of(
+                        step(Kind.THROTTLE, Target.LEADER, LONG_MILLIS),
+                        step(Kind.THROTTLE, Target.FOLLOWER, LONG_MILLIS),
+                        step(Kind.THROTTLE, Target.ALL, LONG_MILLIS),
+                        step(Kind.LARGE_WRITES, Target.ALL, MEDIUM_MILLIS))),
+                three.with(Option.LINKS)
+                        .with(List.of(
+                                step(Kind.LATENCY, Target.ALL, MEDIUM_MILLIS),
+                                withLatency(Kind.PAUSE, SHORT_MILLIS),
+                                withLatency(Kind.KILL, MEDIUM_MILLIS))),
+                three.with(List.of(
+                        inMaintenance(Kind.KILL, Target.LEADER, SHORT_MILLIS),
+                        inMaintenance(Kind.KILL, Target.FOLLOWER, SHORT_MILLIS),
+                        inMaintenance(Kind.PAUSE, Target.LEADER, MEDIUM_MILLIS),
+                        inMaintenance(Kind.PAUSE, Target.FOLLOWER, MEDIUM_MILLIS),
+                        inMaintenance(Kind.PAUSE, Target.LEADER, LONG_MILLIS),
+                        inMaintenance(Kind.PAUSE, Target.FOLLOWER, LONG_MILLIS))),
+                three.with(Option.LINKS)
+                        .with(List.of(
+                                inMaintenance(Kind.SILENCE, Target.LEADER, MEDIUM_MILLIS),
+                                inMaintenance(Kind.SILENCE_OUTBOUND, Target.LEADER, MEDIUM_MILLIS),
+                                inMaintenance(Kind.SILENCE_INBOUND, Target.LEADER, MEDIUM_MILLIS),
+                                inMaintenance(Kind.SILENCE, Target.LEADER, LONG_MILLIS),
+                                inMaintenance(Kind.DELAY, Target.LEADER, MEDIUM_MILLIS))),
+                three.with(List.of(
+                        inMaintenance(Kind.SLOW_DISK, Target.LEADER, LONG_MILLIS),
+                        inMaintenance(Kind.STALLED_DISK, Target.LEADER, LONG_MILLIS),
+                        inMaintenance(Kind.STALLED_DISK, Target.FOLLOWER, LONG_MILLIS))),
+                three.with(List.of(
+                        inMaintenance(Kind.TRANSFER, Target.LEADER, SHORT_MILLIS),
+                        inMaintenance(Kind.DRAIN, Target.FOLLOWER, SHORT_MILLIS),
+                        inMaintenance(Kind.THROTTLE, Target.FOLLOWER, MEDIUM_MILLIS),
+                        inMaintenance(Kind.LARGE_WRITES, Target.LEADER, MEDIUM_MILLIS))));
+    }
+
+    /** Returns the standard schedules, reduced to the steps whose row title contains a match. */
+    static List<FaultSchedule> standardSchedules(Pattern rows) {
+        return standardSchedules().stream()
+                .map(schedule -> schedule.with(schedule.steps().stream()
+                        .filter(step -> rows.matcher(title(schedule, step)).find())
+                        .toList()))
+                .filter(schedule -> !schedule.steps().isEmpty())
+                .toList();
+    }
+
+    private static String title(FaultSchedule schedule, FaultStep step) {
+        return step.title() + ", " + seconds(step.millis()).replace(".0", "") + " s"
+                + (schedule.has(Option.LOCAL_SESSIONS) ? ", with local sessions" : "");
+    }
+
+    private static FaultStep inMaintenance(Kind kind, Target target, int millis) {
+        return FaultStep.lasting(millis, new Fault(Kind.MAINTENANCE, Target.FOLLOWER), new Fault(kind, target));
+    }
+
+    private static FaultStep withLatency(Kind ofLeader, int millis) {
+        return FaultStep.lasting(millis, new Fault(Kind.LATENCY, Target.ALL), new Fault(ofLeader, Target.LEADER));
     }
 
     private static FaultStep step(Kind kind, Target target, int millis) {
@@ -91,10 +148,10 @@ final class AvailabilityComparison {
         }
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < zookit.size(); i++) {
-            FaultStep step = schedule.steps().get(i);
-            String title = step.title() + ", " + seconds(step.millis()).replace(".0", "") + " s"
-                    + (schedule.has(Option.LOCAL_SESSIONS) ? ", with local sessions" : "");
-            rows.add(new Row(title, zookit.get(i), apache.get().get(i)));
+            rows.add(new Row(
+                    title(schedule, schedule.steps().get(i)),
+                    zookit.get(i),
+                    apache.get().get(i)));
         }
         return rows;
     }

@@ -36,7 +36,14 @@ record Fault(Kind kind, Target target, int choice) {
         /** A file is damaged. After the background check, the member is killed and restarted. */
         DAMAGE_WHILE_RUNNING("damaged while running"),
         /** Killed, and restarted with a wrong znode in valid files. Needs Zookit on all members, and links if the target leads. */
-        DIVERGENCE("diverged");
+        DIVERGENCE("diverged"),
+        /** A follower is stopped some time before the other faults of its step start. */
+        MAINTENANCE("down"),
+        /** The process runs for only a fifth of every second. */
+        THROTTLE("throttled"),
+        LATENCY("with 80 ms of latency"),
+        /** A client of the target writes values of 1 MB as fast as it can. */
+        LARGE_WRITES("under large writes");
 
         private final String text;
 
@@ -46,7 +53,7 @@ record Fault(Kind kind, Target target, int choice) {
 
         boolean needsLinks() {
             return switch (this) {
-                case CUT, CUT_FROM_LEADER, SILENCE, SILENCE_OUTBOUND, SILENCE_INBOUND, DELAY -> true;
+                case CUT, CUT_FROM_LEADER, SILENCE, SILENCE_OUTBOUND, SILENCE_INBOUND, DELAY, LATENCY -> true;
                 default -> false;
             };
         }

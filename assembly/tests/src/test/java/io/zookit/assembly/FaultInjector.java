@@ -7,14 +7,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 
 /** Starts and ends the faults of one {@link FaultStep}, and determines which members must keep serving during them. */
 final class FaultInjector {
     private static final int DELAY_MILLIS = 100;
+    private static final int LATENCY_MILLIS = 80;
+    private static final int MAINTENANCE_LEAD_MILLIS = 1_500;
+    private static final int THROTTLED_MILLIS = 800;
+    private static final int UNTHROTTLED_MILLIS = 200;
+    private static final int LARGE_VALUE_BYTES = 1_000_000;
+    private static final int LARGE_WRITES_IN_FLIGHT = 4;
 
-    private interface Repair {
+    private interface Action {
         void run() throws Exception;
     }
 
@@ -24,7 +35,7 @@ final class FaultInjector {
     private final Optional<SlowDisk> disks;
     private final DataFaults data;
     private final Member leader;
-    private final List<Repair> repairs = new ArrayList<>();
+    private final List<Action> repairs = new ArrayList<>();
     private final Set<Member> targets = new HashSet<>();
 
     /** The members that cannot serve clients. */
@@ -34,6 +45,7 @@ final class FaultInjector {
     private final Set<Member> failed = new HashSet<>();
 
     private boolean progressExpected = true;
+    private volatile boolean ended;
 
     FaultInjector(
             FaultSchedule schedule,
@@ -62,8 +74,9 @@ final class FaultInjector {
 
     /** Ends all faults. Waits for the recovery of a member only if its files were changed. */
     void repair() throws Exception {
+        ended = true;
         ensemble.heal();
-        for (Repair repair : repairs) {
+        for (Action repair : repairs) {
             repair.run();
         }
     }
@@ -90,6 +103,10 @@ final class FaultInjector {
     }
 
     private List<Member> select(Fault fault) {
+        if (fault.kind() == Fault.Kind.MAINTENANCE) {
+            // Its clients move to the next member, which is then a follower, whichever member leads.
+            return List.of(ensemble.member(leader.id() % ensemble.members().size() + 1));
+        }
         if (fault.target() == Fault.Target.ALL) {
             return ensemble.members();
         }
@@ -132,6 +149,13 @@ final class FaultInjector {
             case SILENCE_OUTBOUND -> partition(member, other -> ensemble.silence(id, other));
             case SILENCE_INBOUND -> partition(member, other -> ensemble.silence(other, id));
             case DELAY -> forOthers(member, other -> ensemble.delay(id, other, DELAY_MILLIS));
+            case LATENCY -> forOthers(member, other -> ensemble.delay(id, other, LATENCY_MILLIS));
+            case MAINTENANCE -> {
+                stop(member);
+                TimeUnit.MILLISECONDS.sleep(MAINTENANCE_LEAD_MILLIS);
+            }
+            case THROTTLE -> repeat(() -> throttle(member));
+            case LARGE_WRITES -> writeLargeValues(member);
             case SLOW_DISK -> slowDown(member, schedule.timing().slowSyncMillis());
             case STALLED_DISK -> {
                 slowDown(member, SlowDisk.STALLED_MILLIS);
@@ -154,6 +178,41 @@ final class FaultInjector {
         }
     }
 
+    /** Repeats an action on another thread until the faults end. */
+    private void repeat(Action action) {
+        FutureTask<Void> task = new FutureTask<>(() -> {
+            while (!ended) {
+                action.run();
+            }
+            return null;
+        });
+        Thread thread = new Thread(task, "repeated fault");
+        thread.setDaemon(true);
+        thread.start();
+        repairs.add(task::get);
+    }
+
+    private static void throttle(Member member) throws Exception {
+        member.pause();
+        TimeUnit.MILLISECONDS.sleep(THROTTLED_MILLIS);
+        member.resume();
+        TimeUnit.MILLISECONDS.sleep(UNTHROTTLED_MILLIS);
+    }
+
+    private void writeLargeValues(Member member) throws Exception {
+        Client client = Client.connect(member.connectString());
+        byte[] value = new byte[LARGE_VALUE_BYTES];
+        String path =
+                client.zk().create("/large-", value, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+        Semaphore slots = new Semaphore(LARGE_WRITES_IN_FLIGHT);
+        repeat(() -> {
+            slots.acquire();
+            // These writes are only load. The clients of the workload measure the disruption.
+            client.zk().setData(path, value, -1, (code, at, context, stat) -> slots.release(), null);
+        });
+        repairs.add(client::close);
+    }
+
     private void changeFiles(Fault fault, Member member) throws Exception {
         if (fault.kind() == Fault.Kind.DIVERGENCE && member == leader) {
             data.alterLeader(member);
@@ -169,7 +228,7 @@ final class FaultInjector {
         repairs.add(() -> data.awaitRecovery(member, fault.kind()));
     }
 
-    private void fail(Member member, Repair repair) {
+    private void fail(Member member, Action repair) {
         unavailable.add(member);
         failed.add(member);
         repairs.add(repair);
@@ -207,7 +266,9 @@ final class FaultInjector {
             return false;
         }
         List<Member> successors = ensemble.members().stream()
-                .filter(member -> member != leader && schedule.plan(member).weight() > 0)
+                .filter(member -> member != leader
+                        && !failed.contains(member)
+                        && schedule.plan(member).weight() > 0)
                 .toList();
         operator.transferLeadership(successors.get(fault.choice() % successors.size()));
         return true;

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /** The program behind {@code faults.sh}. */
@@ -26,6 +27,7 @@ final class FaultSuiteMain {
               --list              print the schedules without running them
               --compare           also run each schedule on Apache ZooKeeper, and print a table of the disruptions;
                                   without seeds, the schedules are those of docs/internals/measurements.md
+              --rows REGEX        with --compare and no seeds, run only the rows whose title contains a match
               --rounds N          repeat each comparison N times, and report the medians (default: 1)
               --build             rebuild the distribution and the suite first
 
@@ -35,6 +37,7 @@ final class FaultSuiteMain {
     private final List<Long> seeds = new ArrayList<>();
     private int jobs = 1;
     private int rounds = 1;
+    private Pattern rows = Pattern.compile("");
     private boolean list;
     private boolean compare;
     private int failures;
@@ -77,6 +80,7 @@ final class FaultSuiteMain {
                 case "--damage" -> System.setProperty(FaultSuite.DAMAGE_PROPERTY, "true");
                 case "--jobs" -> jobs = positive(word, words);
                 case "--rounds" -> rounds = positive(word, words);
+                case "--rows" -> rows = Pattern.compile(value(word, words));
                 case "--list" -> list = true;
                 case "--compare" -> compare = true;
                 default -> seeds.addAll(parseSeeds(word));
@@ -84,6 +88,12 @@ final class FaultSuiteMain {
         }
         if (seeds.isEmpty() && !compare) {
             throw new IllegalArgumentException("no seeds");
+        }
+        if (!rows.pattern().isEmpty() && !seeds.isEmpty()) {
+            throw new IllegalArgumentException("--rows and seeds exclude each other");
+        }
+        if (AvailabilityComparison.standardSchedules(rows).isEmpty()) {
+            throw new IllegalArgumentException("no row matches " + rows);
         }
         if (list && compare) {
             throw new IllegalArgumentException("--list and --compare exclude each other");
@@ -155,7 +165,7 @@ final class FaultSuiteMain {
                 tasks.add(() -> compare(AvailabilityComparison.schedule(seed), "--compare " + seed));
             }
             if (seeds.isEmpty()) {
-                AvailabilityComparison.standardSchedules()
+                AvailabilityComparison.standardSchedules(rows)
                         .forEach(schedule -> tasks.add(() -> compare(schedule, "--compare")));
             }
         }
