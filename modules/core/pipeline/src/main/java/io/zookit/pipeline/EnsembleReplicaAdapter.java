@@ -9,6 +9,7 @@ import io.zookit.pipeline.schedule.InlineDispatchPolicy;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.setup.FatalErrorHandler;
 import io.zookit.pipeline.snapshot.SnapshotPreloader;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
@@ -36,8 +37,11 @@ import java.util.function.Consumer;
  * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
+    /** The heap of a queued transaction, in addition to its record. */
+    private static final int TASK_BYTES = 96;
+
     /** The size of the received transactions at which a learner stops reading until the state thread has charged them. */
-    private static final int UNCHARGED_BYTES_MAX = 16 << 20;
+    private final long unchargedBytesMax;
 
     private final StateStages stages;
     private final EnsembleStages member;
@@ -69,12 +73,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     private volatile boolean closed;
 
-    /** @param fatal is notified when the consensus stops permanently */
+    /**
+     * @param heapBytes the size of the heap, or 0 if no limit depends on it
+     * @param fatal is notified when the consensus stops permanently
+     */
     EnsembleReplicaAdapter(
             StateStages stages,
             EnsembleStages member,
             SnapshotPreloader preloader,
             ClientPort clients,
+            long heapBytes,
             FatalErrorHandler fatal) {
         this.stages = stages;
         this.member = member;
@@ -86,6 +94,8 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         this.clients = clients;
         this.bookkeeping = new BackgroundTasks(stages.parts.workers(), "bookkeeping");
         this.fatal = fatal;
+        this.unchargedBytesMax =
+                heapBytes == 0 ? Long.MAX_VALUE : MemoryBudget.of(heapBytes).replicationBytes() / 4;
         this.loggedZxid = stages.proposals.lastZxid();
         stages.snapshots.suspend();
     }
@@ -145,13 +155,19 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         loggedZxid = zxid;
         if (role != Role.LEADING) {
             long before = receivedBytes;
-            if (before - takenBytes.get() > UNCHARGED_BYTES_MAX) {
+            if (before - takenBytes.get() > unchargedBytesMax) {
                 stages.executor.schedule();
                 awaitStateThread(() -> takenBytes.get() == before);
             }
-            receivedBytes += record.length;
+            long after = before + TASK_BYTES + record.length;
+            long committed = commit.committedZxid();
+            receivedBytes = after;
             tasks.add(() -> {
-                takenBytes.setRelease(before + record.length);
+                takenBytes.setRelease(after);
+                if (stages.proposals.exceedMemory()) {
+                    // The queue may not run empty during a long synchronization.
+                    stages.apply.applyUpTo(committed);
+                }
                 stages.forwarder.logged(zxid, record);
             });
         }
@@ -200,6 +216,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     @Override
     public Optional<SnapshotWriter> preload(long zxid) {
         return preloader.begin(zxid);
+    }
+
+    @Override
+    public void replay(long zxid) {
+        tasks.addAndSchedule(() -> member.roles.replay(zxid));
+    }
+
+    @Override
+    public void outageShared(boolean shared) {
+        tasks.addAndSchedule(() -> member.roles.outageShared(shared));
     }
 
     @Override

@@ -98,7 +98,8 @@ public final class Pipeline implements AutoCloseable {
         EnsembleStages member = ensemble == null ? null : new EnsembleStages(stages, clients, recovery);
         this.replica = member == null
                 ? new StandaloneReplica(stages)
-                : new EnsembleReplicaAdapter(stages, member, preloader, port, this::fail);
+                : new EnsembleReplicaAdapter(
+                        stages, member, preloader, port, options.memory().heapBytes(), this::fail);
         this.cycle = dutyCycle(member);
 
         long startMillis = parts.clock().monotonicMillis();

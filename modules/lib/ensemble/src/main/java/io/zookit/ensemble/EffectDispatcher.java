@@ -148,6 +148,11 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
+    public void replay(long zxid) {
+        replica.replay(zxid);
+    }
+
+    @Override
     public void roleChanged(PeerState state, long epoch, long leader) {
         Role role = role(state);
         mode = modeOf(role);

@@ -43,6 +43,8 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     /** The start time of the current event loop cycle, which is precise enough for metrics. */
     private long cycleMillis;
 
+    private boolean outageShared;
+
     /** The components that exist once the member has started. */
     private record Running(
             ZabNode node,
@@ -91,7 +93,12 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         history.finishInstallation();
 
         StorageBridge bridge = new StorageBridge(replica, history, parts().loop(), this::dispatch);
-        StateTransfer transfer = new StateTransfer(replica, history, bridge, parts().links());
+        StateTransfer transfer = new StateTransfer(
+                replica,
+                history,
+                bridge,
+                parts().links(),
+                settings.zab().limits().linkBytesMax());
         StoredMembership stored = new StoredMembership(replica.storage());
         StoredMembership.Recovered recovered = recover(stored, history);
         Membership active = recovered.counts();
@@ -197,6 +204,10 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         Running now = running;
         if (now != null) {
             now.bridge().proceed();
+            if (outageShared != now.node().isOutageShared()) {
+                outageShared = !outageShared;
+                now.replica().outageShared(outageShared);
+            }
             status.update(now.node());
             now.times().checkPhase(now.node(), cycleMillis);
             quorumLoss

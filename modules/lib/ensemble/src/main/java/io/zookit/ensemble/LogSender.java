@@ -12,22 +12,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams a range of the transaction log to a learner, each transaction as a PROPOSAL and a COMMIT. The learner buffers
- * transactions in memory until it knows that they are committed, and its buffer is limited. This class therefore
- * notifies the Zab state machine each time it has sent enough bytes to fill that buffer.
+ * Streams a range of the transaction log to a learner, each transaction as a PROPOSAL and a COMMIT. An Apache ZooKeeper
+ * learner or an earlier release buffers transactions until it knows that they are committed. This class therefore
+ * notifies the Zab state machine each time it has sent as much as a learner should buffer.
  */
 final class LogSender implements Outgoing {
     private static final Logger LOG = LoggerFactory.getLogger(LogSender.class);
-
-    /** The buffer limit; equal to the limit on unconfirmed bytes for a serving learner. */
-    static final long KEPT_BYTES_MAX =
-            Math.max(16 << 20, Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16));
 
     private final TransactionLog log;
     private final StoredHistory history;
     private final StorageBridge bridge;
     private final long link;
     private final long throughZxid;
+    private final long longLogBytes;
     private long previous;
     private long unreportedBytes;
     private @Nullable LogReader reader;
@@ -38,6 +35,7 @@ final class LogSender implements Outgoing {
      * @param link the learner's link id
      * @param afterZxid the last zxid that the learner has
      * @param throughZxid the last zxid to send
+     * @param longLogBytes the number of bytes that a learner is expected to buffer
      */
     LogSender(
             TransactionLog log,
@@ -45,7 +43,9 @@ final class LogSender implements Outgoing {
             StorageBridge bridge,
             long link,
             long afterZxid,
-            long throughZxid) {
+            long throughZxid,
+            long longLogBytes) {
+        this.longLogBytes = longLogBytes;
         this.log = log;
         this.history = history;
         this.bridge = bridge;
@@ -74,7 +74,7 @@ final class LogSender implements Outgoing {
         out.write(new QuorumMessage.Commit(next.zxid()));
         previous = next.zxid();
         unreportedBytes += next.txn().length;
-        if (unreportedBytes > KEPT_BYTES_MAX) {
+        if (unreportedBytes > longLogBytes) {
             unreportedBytes = 0;
             bridge.report(node -> node.logIsLong(link, next.zxid()));
         }

@@ -24,6 +24,7 @@ final class StateTransfer {
     private final StoredHistory history;
     private final StorageBridge bridge;
     private final MemberLinks links;
+    private final long longLogBytes;
 
     /** The transfers that are waiting for a new snapshot, by link id. */
     private final Map<Long, Request> waiting = new LinkedHashMap<>();
@@ -33,7 +34,13 @@ final class StateTransfer {
 
     private record Request(long link, long atLeastZxid, boolean blocks) {}
 
-    StateTransfer(EnsembleReplica replica, StoredHistory history, StorageBridge bridge, MemberLinks links) {
+    StateTransfer(
+            EnsembleReplica replica,
+            StoredHistory history,
+            StorageBridge bridge,
+            MemberLinks links,
+            long longLogBytes) {
+        this.longLogBytes = longLogBytes;
         this.replica = replica;
         this.storage = replica.storage();
         this.history = history;
@@ -46,7 +53,7 @@ final class StateTransfer {
     void sendLog(long name, long afterZxid, long throughZxid) {
         TransferLink link = links.transfer(name);
         if (link != null) {
-            link.send(new LogSender(storage.log(), history, bridge, name, afterZxid, throughZxid));
+            link.send(new LogSender(storage.log(), history, bridge, name, afterZxid, throughZxid, longLogBytes));
         }
     }
 

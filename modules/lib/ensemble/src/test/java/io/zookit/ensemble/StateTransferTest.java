@@ -37,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class StateTransferTest {
+    private static final long LONG_LOG_BYTES = 4 << 20;
     private static final long LEARNER = 7;
     private static final long ZXID = Zxid.of(1, 9);
 
@@ -68,7 +69,11 @@ class StateTransferTest {
             (method, arguments) -> method.equals("send") && sent.add((Outgoing) arguments[0]) ? null : "server 7");
     private final MemberLinks links = of(MemberLinks.class, (method, arguments) -> link);
     private final StateTransfer transfer = new StateTransfer(
-            replica, history, new StorageBridge(replica, history, Runnable::run, event -> reports.add(event)), links);
+            replica,
+            history,
+            new StorageBridge(replica, history, Runnable::run, event -> reports.add(event)),
+            links,
+            LONG_LOG_BYTES);
 
     private static final TransferOutput OUTPUT = of(TransferOutput.class, (method, arguments) -> null);
 
@@ -139,7 +144,7 @@ class StateTransferTest {
     @Test
     void coreIsNotifiedWhenALearnerExceedsItsBufferLimit() throws IOException {
         byte[] record = new byte[1 << 20];
-        long last = LogSender.KEPT_BYTES_MAX / record.length + 1;
+        long last = LONG_LOG_BYTES / record.length + 1;
         for (long counter = 1; counter <= last; counter++) {
             storage.log().append(Zxid.of(1, counter), record);
         }
@@ -160,7 +165,7 @@ class StateTransferTest {
             throw corrupt;
         });
         StorageBridge bridge = new StorageBridge(replica, history, Runnable::run, reports::add);
-        LogSender sender = new LogSender(log, history, bridge, LEARNER, 0, ZXID);
+        LogSender sender = new LogSender(log, history, bridge, LEARNER, 0, ZXID, LONG_LOG_BYTES);
 
         IOException failed = assertThrows(IOException.class, () -> sender.writeNext(OUTPUT));
 

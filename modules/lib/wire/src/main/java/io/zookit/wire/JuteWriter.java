@@ -240,6 +240,11 @@ public final class JuteWriter {
         }
     }
 
+    /** Like {@link #writeUnchanging}, for a whole array and without a length prefix. */
+    void writeRawUnchanging(byte[] source) {
+        writePart(source, 0, source.length, true);
+    }
+
     private void writePart(byte[] source, int offset, int length, boolean unchanging) {
         if (unchanging && length >= sharedBytesMin) {
             endPiece();

@@ -100,6 +100,13 @@ public final class QuorumCodec {
         return message;
     }
 
+    /** Returns the length of the next packet up to the end of its data, or 0 if its header is incomplete. It is not validated. */
+    public static long announcedBytes(ByteBuffer bytes) {
+        return bytes.remaining() < HEAD_BYTES
+                ? 0
+                : (long) HEAD_BYTES + Math.max(0, bytes.getInt(bytes.position() + DATA_LENGTH));
+    }
+
     /** Returns the length of the packet at {@code start}, or -1 if it is incomplete. */
     private static int packetBytes(ByteBuffer bytes, int start, int dataBytesMax) {
         int end = bytes.limit();
@@ -352,7 +359,7 @@ public final class QuorumCodec {
         writer.writeLong(request.sessionId());
         writer.writeInt(request.cxid());
         writer.writeInt(request.opCode());
-        writer.writeRaw(request.body(), 0, request.body().length);
+        writer.writeRawUnchanging(request.body());
         List<Id> ids = request.ids();
         if (ids == null) {
             noIds(writer);
@@ -398,9 +405,10 @@ public final class QuorumCodec {
     }
 
     private static void data(JuteWriter writer, int type, long zxid, byte @Nullable [] data) {
-        writer.writeInt(type);
-        writer.writeLong(zxid);
-        writer.writeBuffer(data);
+        head(writer, type, zxid, data == null ? -1 : data.length);
+        if (data != null) {
+            writer.writeRawUnchanging(data);
+        }
         noIds(writer);
     }
 

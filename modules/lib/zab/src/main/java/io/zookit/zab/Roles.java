@@ -30,6 +30,7 @@ final class Roles implements Transitions {
     private final MemberDirectory directory;
     private final RetryPolicy retries;
     private final EarlyLearners earlyLearners;
+    private final OutageScope outage;
     private ActiveRole role = new ActiveRole();
     private long lastLeaderLink;
     private boolean serving;
@@ -53,6 +54,16 @@ final class Roles implements Transitions {
         this.directory = directory;
         this.retries = retries;
         this.earlyLearners = earlyLearners;
+        this.outage = new OutageScope(clock, storage, members);
+    }
+
+    OutageScope outage() {
+        return outage;
+    }
+
+    /** Returns whether the current election may make this server the leader soon. */
+    boolean mayBeElected() {
+        return role.state() == PeerState.LOOKING && !retries.isYielding();
     }
 
     ActiveRole current() {
@@ -93,6 +104,7 @@ final class Roles implements Transitions {
     @Override
     public void serve(long epoch) {
         serving = true;
+        outage.serviceStarted(epoch, role.leader());
         election.eligibility().restore();
         storage.floor().resetConflicts();
         election.established(epoch);
@@ -103,6 +115,9 @@ final class Roles implements Transitions {
     public void startElection(String reason) {
         effects.electionStarted(reason);
         retries.attemptEnded(serving);
+        if (role.isDeposedByPause()) {
+            retries.yieldElection();
+        }
         stopServing();
         look();
     }
@@ -146,6 +161,7 @@ final class Roles implements Transitions {
     private void stopServing() {
         if (serving) {
             serving = false;
+            outage.serviceEnded(role);
             effects.roleChanged(PeerState.LOOKING, storage.epochs().current(), Membership.NO_SERVER);
         }
     }

@@ -188,6 +188,7 @@ public final class ZabNode {
             return;
         }
         election.recordNotification(serverId, vote);
+        roles.outage().voteReceived(serverId, vote);
         role().voteReceived(serverId, vote);
         // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
         // the voter, in an endless loop.
@@ -256,7 +257,7 @@ public final class ZabNode {
             effects.closeLink(link, "this server has stopped");
         } else if (role().learners().isPresent()) {
             role().learners().orElseThrow().add(link);
-        } else if (state() != PeerState.LOOKING || !earlyLearners.add(link)) {
+        } else if (!roles.mayBeElected() || !earlyLearners.add(link)) {
             effects.closeLink(link, "this server does not lead");
         }
     }
@@ -278,6 +279,11 @@ public final class ZabNode {
         if (isRunning() && !earlyLearners.buffer(link, message)) {
             role().received(link, message);
         }
+    }
+
+    /** Reports that part of a message has arrived, which shows that its sender is alive. */
+    public void receiving(long link) {
+        running().receiving(link);
     }
 
     /**
@@ -511,6 +517,11 @@ public final class ZabNode {
     /** Returns the role. {@link #phase} shows whether the node is already serving in it. */
     public PeerState state() {
         return role().state();
+    }
+
+    /** Returns whether this server does not serve, and its clients would probably not be served sooner by another member. */
+    public boolean isOutageShared() {
+        return roles.outage().isShared(role());
     }
 
     /** Returns the protocol phase. */

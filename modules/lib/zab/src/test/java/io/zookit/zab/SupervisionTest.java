@@ -12,6 +12,7 @@ import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.zab.driver.Phase;
 import io.zookit.zab.driver.TransferOutcome;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
@@ -305,6 +306,70 @@ class SupervisionTest {
         cluster.run(3000);
         assertEquals(2, cluster.served());
         assertTrue(cluster.leader().servedEpoch > 1);
+    }
+
+    @Test
+    void aLeaderThatCannotHaveASuccessorWaitsForTheSyncLimit() {
+        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster.Server leader = cluster.leader();
+        List<Cluster.Server> followers = followers(cluster);
+        followers.get(0).crash();
+        cluster.run(1000);
+        followers.get(1).paused = true;
+        cluster.run(9000);
+        assertEquals(List.of(), leader.elections);
+        cluster.run(4000);
+        assertTrue(leader.node.isOutageShared());
+    }
+
+    @Test
+    void aMemberThatReturnsReplacesAFrozenFollower() {
+        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        List<Cluster.Server> followers = followers(cluster);
+        followers.get(0).crash();
+        cluster.run(1000);
+        followers.get(1).paused = true;
+        cluster.run(2000);
+        followers.get(0).start();
+        cluster.run(1500);
+        assertEquals(Phase.BROADCAST, followers.get(0).node.phase());
+    }
+
+    @Test
+    void theLastRunningFollowerKnowsThatNoMemberServes() {
+        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        List<Cluster.Server> followers = followers(cluster);
+        followers.get(0).crash();
+        cluster.run(1000);
+        cluster.leader().crash();
+        cluster.run(1000);
+        assertTrue(followers.get(1).node.isOutageShared());
+    }
+
+    @Test
+    void aLeaderThatCannotSendExpectsTheOthersToServe() {
+        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster.Server leader = cluster.leader();
+        followers(cluster).forEach(follower -> cluster.silenced.add(List.of(leader.id, follower.id)));
+        cluster.run(2500);
+        assertEquals(PeerState.LOOKING, leader.served);
+        assertFalse(leader.node.isOutageShared());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {720, 750, 800, 1500})
+    void aThrottledLeaderIsReplacedOnce(int pauseMillis) {
+        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster.Server throttled = cluster.leader();
+        for (int round = 0; round < 5; round++) {
+            throttled.paused = true;
+            cluster.run(pauseMillis);
+            throttled.paused = false;
+            cluster.run(200);
+            assertTrue(throttled.served != PeerState.LOOKING || throttled.node.isOutageShared());
+        }
+        assertEquals(PeerState.FOLLOWING, throttled.served);
+        assertEquals(2, throttled.servedEpoch);
     }
 
     private static List<TransferOutcome> transfer(Cluster.Server server, long target) {

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
  *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
  *   server 1 of 1 2 3 fencing on · renew 5 · confirm · confirm-for 7      learners support session fencing, and it is shown
+ *   propose 2/1 5000 · bytes 7      a proposal of that size; part of a message arrives
  *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
  *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
  *   vote 2 LOOKING 3 1/5 round 1 epoch 1 members 2/2 1 2 3 · from -1 NEWLEADER 3 members 2/2 1 2 3
@@ -93,6 +94,8 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "leader" -> node.leaderLinkUp(number(words[1]));
             case "cut" -> node.linkDown(number(words[1]));
             case "from" -> node.received(number(words[1]), message(words));
+            case "bytes" -> node.receiving(number(words[1]));
+
             case "appended" -> node.appended(zxid(words[1]));
             case "saved" -> node.epochsSaved(number(words[1]), number(words[2]));
             case "marked" -> node.unsyncedSaved(Unsynced.valueOf(words.length > 1 ? words[1] : "YES"));
@@ -110,7 +113,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "log-long" -> node.logIsLong(number(words[1]), zxid(words[2]));
             case "purged" -> node.purged(zxid(words[1]));
             case "failed" -> node.storageFailed("disk full");
-            case "propose" -> propose(zxid(words[1]));
+            case "propose" -> propose(zxid(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 1);
             case "reconfigure" -> {
                 if (!node.propose(zxid(words[1]), reconfiguration(words, 1, 2))) {
                     effects.add("refused");
@@ -216,8 +219,8 @@ final class Transcript implements ZabEffects, StorageEffects {
         }
     }
 
-    private void propose(long zxid) {
-        if (!node.propose(zxid, new byte[] {(byte) zxid})) {
+    private void propose(long zxid, int bytes) {
+        if (!node.propose(zxid, new byte[bytes])) {
             effects.add("refused");
         }
     }
@@ -369,6 +372,11 @@ final class Transcript implements ZabEffects, StorageEffects {
     @Override
     public void truncate(long zxid) {
         effects.add("truncate after " + text(zxid));
+    }
+
+    @Override
+    public void replay(long zxid) {
+        effects.add("replay " + text(zxid));
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Checks that the ensemble keeps serving (invariants L3 and L11 to L18). After the random faults have ended, this class injects
+ * Checks that the ensemble keeps serving (invariants L3 and L11 to L18, L20 and L21). After the random faults have ended, this class injects
  * a single fault that the ensemble must tolerate, while one {@link Probe} uses each member. A closed connection does
  * not count as a response.
  */
@@ -37,6 +37,7 @@ final class Availability {
     private static final int SLOW_WRITES = 12;
     private static final int BACKLOG_WRITES = 30;
     private static final int MOVES = 8;
+    private static final int LARGE_WRITES = 4;
 
     /** Advances the simulation. */
     interface Runner {
@@ -152,6 +153,10 @@ final class Availability {
         SimulatedServer victim = chance.of(otherVoters(leader));
         List<Probe> healthy =
                 probes(server -> server != victim && process(server).node().upstream() != victim.id());
+        if (Ensemble.hasSmallHistory(world.options)) {
+            writeLargeValues(victim);
+        }
+        rule = "L12";
         switch (chance.below(4)) {
             case 0 -> victim.crash(CrashMode.KEEPS_ALL);
             case 1 -> process(victim).pause(DELAYED_MICROS_MAX);
@@ -164,6 +169,45 @@ final class Availability {
             runFor(SYNC_LIMIT_MICROS / 3);
         }
         requireConnections(healthy);
+        if (!victim.isUp() && otherVoters(leader).size() == 2 && Failovers.allSendHeartbeats(world)) {
+            loseLastFollower(leader);
+        }
+    }
+
+    /** Writes above the limit for a learner's lag disconnect no voter, even one that is briefly delayed (L20). */
+    private void writeLargeValues(SimulatedServer delayed) {
+        rule = "L20";
+        List<Probe> writer = probes(SimulatedServer::leads);
+        if (!Ensemble.usesObserverMasters(world.options)) {
+            process(delayed).pause(1_000L * Ensemble.TICK_MILLIS / 4);
+            for (int i = 0; i < LARGE_WRITES; i++) {
+                complete(writer, probe -> probe.writeBytes(Ensemble.SMALL_LINK_BYTES_MAX + 1), DELAYED_MICROS_MAX);
+            }
+            complete(probes, Probe::write, DELAYED_MICROS_MAX);
+            requireConnections(probes);
+        }
+    }
+
+    /** While one of three voters is down, the leader keeps its clients through a pause and a restart of the other follower (L21). */
+    private void loseLastFollower(SimulatedServer leader) {
+        rule = "L21";
+        SimulatedServer last = otherVoters(leader).stream()
+                .filter(SimulatedServer::isUp)
+                .findFirst()
+                .orElseThrow();
+        List<Probe> clients = probes(server -> server == leader);
+        process(last).pause(SYNC_LIMIT_MICROS * 3 / 4);
+        runFor(SYNC_LIMIT_MICROS * 2 / 3);
+        require(clients, probe -> leader.leads(), "has lost its leader");
+        complete(clients, Probe::write, DELAYED_MICROS_MAX);
+        if (!world.deployment.readOnlyMode()) {
+            last.crash(CrashMode.KEEPS_ALL);
+            runFor(1_000L * world.deployment.ensembleOptions().leaderWaitMillis() + SYNC_LIMIT_MICROS);
+            requireConnections(clients);
+            last.start();
+            int writesBefore = clients.get(0).completedWrites();
+            writeUntil(clients, probe -> probe.completedWrites() > writesBefore, DELAYED_MICROS_MAX);
+        }
     }
 
     /**

@@ -29,6 +29,9 @@ final class Ensemble {
     /** Small enough for a stalled disk to fill the backlog, whose limit is derived from it. */
     private static final int SMALL_HISTORY_BYTES_MAX = 512;
 
+    /** The limit for the backlog and for the lag of a learner, in a run with a small history. */
+    static final int SMALL_LINK_BYTES_MAX = 8 * SMALL_HISTORY_BYTES_MAX;
+
     private static final int QUORUM_PORT = 2888;
     private static final int ELECTION_PORT = 3888;
 
@@ -67,7 +70,7 @@ final class Ensemble {
     }
 
     static ZabSettings settings(long id, SimulationOptions options) {
-        return ZabSettings.of(id, TICK_MILLIS, INIT_LIMIT_TICKS, SYNC_LIMIT_TICKS)
+        ZabSettings settings = ZabSettings.of(id, TICK_MILLIS, INIT_LIMIT_TICKS, SYNC_LIMIT_TICKS)
                 .withNotifications(NOTIFICATION_MILLIS_MIN, NOTIFICATION_MILLIS_MAX)
                 .withHistory(
                         options.historyTransactions(),
@@ -76,5 +79,8 @@ final class Ensemble {
                 .withHeartbeatTimeout(Failovers.heartbeatTimeoutMillis(options, id))
                 .withObserverMasters(usesObserverMasters(options))
                 .withReconfig(options.faults().contains(Fault.RECONFIG));
+        return hasSmallHistory(options)
+                ? settings.withBounds(SMALL_LINK_BYTES_MAX, settings.limits().counterMax())
+                : settings;
     }
 }

@@ -68,6 +68,10 @@ public final class Failovers {
                 .allMatch(server -> heartbeatTimeoutMillis(world.options, server.id()) != ZabSettings.NO_SUPERVISION);
     }
 
+    static boolean allSendHeartbeats(World world) {
+        return heartbeatTimeoutMillis(world.options, 1) > 0 && !world.deployment.isMixed();
+    }
+
     /** Starts the transfers, which end with the other faults. */
     void start() {
         if (world.options.seed() >= FIRST_SEED && chance.coin()) {
@@ -90,7 +94,7 @@ public final class Failovers {
 
     /** Returns whether this run ends with the loss of its leader. */
     boolean losesLeader() {
-        return heartbeatTimeoutMillis(world.options, 1) > 0 && !world.deployment.isMixed() && chance.percent(40);
+        return allSendHeartbeats(world) && chance.percent(40);
     }
 
     /**

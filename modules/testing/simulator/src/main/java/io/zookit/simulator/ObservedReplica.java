@@ -107,6 +107,17 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public void replay(long zxid) {
+        trace("replays", zxid, 0);
+        shipped.replay(zxid);
+    }
+
+    @Override
+    public void outageShared(boolean shared) {
+        shipped.outageShared(shared);
+    }
+
+    @Override
     public void reload() {
         trace("reloads", 0, 0);
         shipped.reload();

@@ -146,6 +146,10 @@ final class Probe {
         send(new ClientOperation.SetData("/", "", -1));
     }
 
+    void writeBytes(int bytes) {
+        send(new ClientOperation.SetData("/", "x".repeat(bytes), -1));
+    }
+
     void read() {
         send(new ClientOperation.Read("/", false));
     }

@@ -26,6 +26,7 @@ class AvailabilitySimulationTest {
                 "read-only session",
                 "refused NOT_READ_ONLY",
                 "refused EPHEMERAL_ON_LOCAL_SESSION",
+                "replays",
                 "revalidates early"));
         for (Availability.SingleFault fault : Availability.SingleFault.values()) {
             events.add("single fault " + fault);

@@ -123,6 +123,10 @@ public final class MutantSeeds {
             case MOVE_REPLAYS_UNREADABLE_EVENTS -> KeeperScenario.isPartOf(options);
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;
+            case LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN, CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE ->
+                fault == SingleFault.FOLLOWER_FAILS && !deployment.isMixed();
+            case LAGGING_MEMBER_DROPPED_AT_ONCE ->
+                fault == SingleFault.FOLLOWER_FAILS && Ensemble.hasSmallHistory(options);
             case APPLY_WAITS_FOR_THE_LOCAL_DISK -> fault == SingleFault.LEADER_DISK_STALLS;
             case STUCK_LOG_CALLED_ALIVE -> fault == SingleFault.LEADER_DISK_STALLS && Ensemble.hasSmallHistory(options);
             case SYNC_WITHOUT_A_QUORUM -> fault == SingleFault.LEADER_REPLACED_UNAWARE;

@@ -1,6 +1,7 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.ensemble.MemberSettings;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  * @param standaloneEnabled whether the ensemble must keep at least two voters
  * @param autocreate whether this server, if it has no data, may vote as long as no other server has data
  * @param observerMasterPort the port on which followers serve observers, or 0
+ * @param inputBytesMax the limit for the packets of one link that were read but not handled yet
  * @param file the static configuration file, or empty if the server has none
  */
 record EnsembleSettings(
@@ -42,14 +44,12 @@ record EnsembleSettings(
         boolean standaloneEnabled,
         boolean autocreate,
         int observerMasterPort,
+        long inputBytesMax,
         Optional<Path> file) {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleSettings.class);
 
-    private static final int HISTORY_HEAP_SHARE = 128;
-    private static final int LINK_HEAP_SHARE = 16;
-
-    /** Large enough for a few transactions of the maximum size. */
-    private static final long LINK_BYTES_MIN = 16 << 20;
+    /** The part of the memory for replication that is for packets that were read but not handled yet. */
+    private static final int INPUT_SHARE = 8;
 
     static final Setting MEMBERS = Setting.standard("members", "server.N");
     private static final Setting GROUPS = Setting.standard("groups", "group.N");
@@ -146,7 +146,7 @@ record EnsembleSettings(
                                         number(settings, TICK_TIME, 1),
                                         number(settings, INIT_LIMIT, 1),
                                         number(settings, SYNC_LIMIT, 1)),
-                                Runtime.getRuntime().maxMemory())
+                                context.memoryBudget())
                         .withHeartbeatTimeout(number(settings, HEARTBEAT_TIMEOUT, 0))
                         .withObserverMasters(observerMasterPort != 0)
                         .withObserverLimits(observerLimits(settings))
@@ -159,6 +159,7 @@ record EnsembleSettings(
                 settings.flag(STANDALONE.name()),
                 settings.flag(AUTOCREATE.name()),
                 observerMasterPort,
+                inputBytes(context.memoryBudget()),
                 settings.text(CONFIG_FILE.name())
                         .filter(text -> !text.isEmpty())
                         .map(Path::of));
@@ -172,14 +173,18 @@ record EnsembleSettings(
                 number(settings, OBSERVER_RECONNECT_DELAY, 0));
     }
 
-    /** Lowers the limits of the buffers for learners on a small heap. */
-    private static ZabSettings fitToHeap(ZabSettings zab, long heapBytes) {
+    private static long inputBytes(MemoryBudget budget) {
+        return budget.replicationBytes() / INPUT_SHARE;
+    }
+
+    /** Sizes the buffers. The backlog and the queues of all learners hold the same records, so they share one limit. */
+    private static ZabSettings fitToHeap(ZabSettings zab, MemoryBudget budget) {
         return zab.withHistory(
                         zab.limits().historyTransactionsMax(),
-                        Math.min(zab.limits().historyBytesMax(), heapBytes / HISTORY_HEAP_SHARE),
+                        Math.min(zab.limits().historyBytesMax(), budget.recentHistoryBytes()),
                         zab.limits().logSyncTransactionsMax())
                 .withBounds(
-                        Math.min(zab.limits().linkBytesMax(), Math.max(LINK_BYTES_MIN, heapBytes / LINK_HEAP_SHARE)),
+                        budget.replicationBytes() - inputBytes(budget),
                         zab.limits().counterMax());
     }
 

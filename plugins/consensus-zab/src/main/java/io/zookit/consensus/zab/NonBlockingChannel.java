@@ -19,7 +19,7 @@ import java.nio.channels.SocketChannel;
  */
 final class NonBlockingChannel implements Closeable {
     /** The maximum number of bytes per write call, because each call first copies them. */
-    private static final int PIECE_BYTES = 512 << 10;
+    private static final int PIECE_BYTES = 256 << 10;
 
     private final SocketChannel channel;
     private final Selector readable = Selector.open();

@@ -7,13 +7,15 @@ import io.zookit.wire.QuorumMessage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Buffers packets and raw bytes so that they are sent in a few large writes. Not thread-safe; used only by the writer
  * thread of one connection.
  */
 final class PacketOutput extends OutputStream implements TransferOutput {
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int PIECE_BYTES = 128 << 10;
 
     private final OutputStream out;
     private final JuteWriter writer = new JuteWriter(8 << 10);
@@ -24,8 +26,19 @@ final class PacketOutput extends OutputStream implements TransferOutput {
 
     @Override
     public void write(QuorumMessage message) throws IOException {
-        QuorumCodec.write(writer, message);
-        flushIfLarge();
+        if (LinkOutput.bytes(message) < PIECE_BYTES) {
+            QuorumCodec.write(writer, message);
+            flushIfLarge();
+            return;
+        }
+        // A copy of a large payload for each learner might not fit into the heap.
+        JuteWriter sharing = new JuteWriter(64, PIECE_BYTES);
+        QuorumCodec.write(sharing, message);
+        List<ByteBuffer> parts = new ArrayList<>();
+        sharing.takeParts((source, offset, length, shared) -> parts.add(ByteBuffer.wrap(source, offset, length)));
+        for (ByteBuffer part : parts) {
+            write(part.array(), part.position(), part.remaining());
+        }
     }
 
     @Override
@@ -40,8 +53,13 @@ final class PacketOutput extends OutputStream implements TransferOutput {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        writer.writeRaw(bytes, offset, length);
-        flushIfLarge();
+        if (length < PIECE_BYTES) {
+            writer.writeRaw(bytes, offset, length);
+            flushIfLarge();
+        } else {
+            flush();
+            out.write(bytes, offset, length);
+        }
     }
 
     private void flushIfLarge() throws IOException {

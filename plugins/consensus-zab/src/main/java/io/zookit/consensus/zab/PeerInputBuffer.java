@@ -12,6 +12,13 @@ final class PeerInputBuffer {
     private static final int BYTES = 64 << 10;
     private static final int BULK_BYTES = 512 << 10;
     private static final int KEPT_BYTES_MAX = 1 << 20;
+    private static final int GROWTH_FACTOR = 8;
+
+    /** Space for the identities after a packet's data. */
+    private static final int TRAILER_BYTES = 8 << 10;
+
+    /** The JDK reads through a direct buffer of the requested size, which the thread then keeps. */
+    private static final int READ_BYTES_MAX = 256 << 10;
 
     private final InputStream in;
     private ByteBuffer bytes = ByteBuffer.allocate(BYTES).flip();
@@ -40,18 +47,46 @@ final class PeerInputBuffer {
      * @throws EOFException if the peer has closed the link
      */
     void more() throws IOException {
-        if (bytes.hasRemaining() || bytes.capacity() <= KEPT_BYTES_MAX) {
-            bytes.compact();
+        more(0);
+    }
+
+    /**
+     * Like {@link #more()}, with the length that the peer has announced for the packet that the unread bytes start. The
+     * buffer grows toward that length only as bytes arrive.
+     */
+    void more(long announcedBytes) throws IOException {
+        shrink();
+        if (bytes.position() == 0) {
+            bytes.position(bytes.limit()).limit(bytes.capacity());
         } else {
-            bytes = ByteBuffer.allocate(BYTES);
+            bytes.compact();
         }
         if (!bytes.hasRemaining()) {
-            bytes = ByteBuffer.allocate(2 * bytes.capacity()).put(bytes.flip());
+            bytes = ByteBuffer.allocate(grownCapacity(announcedBytes)).put(bytes.flip());
         }
-        int count = in.read(bytes.array(), bytes.position(), bytes.remaining());
+        int count = in.read(bytes.array(), bytes.position(), Math.min(bytes.remaining(), READ_BYTES_MAX));
         bytes.position(bytes.position() + Math.max(count, 0)).flip();
         if (count < 0) {
             throw new EOFException("the peer closed the connection");
+        }
+    }
+
+    private int grownCapacity(long announcedBytes) {
+        if (announcedBytes <= bytes.capacity()) {
+            return 2 * bytes.capacity();
+        }
+        // Choose the steps from the end, so that the last one copies only a small part.
+        long capacity = announcedBytes + TRAILER_BYTES;
+        while (capacity / GROWTH_FACTOR > bytes.capacity()) {
+            capacity /= GROWTH_FACTOR;
+        }
+        return Math.toIntExact(capacity);
+    }
+
+    /** Releases the memory of a large packet that has been consumed. Invalidates the result of {@link #unread}. */
+    void shrink() {
+        if (bytes.capacity() > KEPT_BYTES_MAX && bytes.position() > 0 && bytes.remaining() < BYTES) {
+            bytes = ByteBuffer.allocate(BYTES).put(bytes).flip();
         }
     }
 

@@ -4,6 +4,7 @@ import io.zookit.ensemble.Incoming;
 import io.zookit.ensemble.Outgoing;
 import io.zookit.ensemble.TransferLink;
 import io.zookit.spi.consensus.ObserverFacts;
+import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.WireFormatException;
 import java.io.IOException;
@@ -29,13 +30,13 @@ final class QuorumLink implements TransferLink {
     private static final int DATA_BYTES_MAX = 512 << 20;
 
     /** The limit on input that was read but not yet handled. The reader then blocks, and TCP applies backpressure. */
-    private static final int ARRIVED_KILOBYTES_MAX = 8 << 10;
+    private final int arrivedKilobytesMax;
 
     private final long name;
     private final PeerStream stream;
     private final PeerInputBuffer intake;
     private final LinkOutput output;
-    private final Semaphore permits = new Semaphore(ARRIVED_KILOBYTES_MAX);
+    private final Semaphore permits;
 
     private final LinkCounts counts;
     private final int standstillMillis;
@@ -59,8 +60,11 @@ final class QuorumLink implements TransferLink {
      *
      * @param sinceMillis the current time, in milliseconds since the Unix epoch
      * @param standstillMillis the read timeout while a leader's snapshot is being received
+     * @param inputBytesMax the limit on unhandled input; a larger packet is admitted by itself
      */
-    QuorumLink(long name, PeerStream stream, long sinceMillis, int standstillMillis) {
+    QuorumLink(long name, PeerStream stream, long sinceMillis, int standstillMillis, long inputBytesMax) {
+        this.arrivedKilobytesMax = Math.toIntExact(Math.max(1, inputBytesMax >> 10));
+        this.permits = new Semaphore(arrivedKilobytesMax);
         this.name = name;
         this.standstillMillis = standstillMillis;
         this.counts = new LinkCounts(sinceMillis);
@@ -164,14 +168,16 @@ final class QuorumLink implements TransferLink {
      * Reads packets until the connection ends, and then closes the link.
      *
      * @param arrived receives each batch; {@link #handled} must be called once for each
+     * @param receiving is called when bytes have arrived that do not complete a packet
      * @param rest is called before the reader blocks, to process the batches delivered so far
      */
-    void read(Consumer<PacketBatch> arrived, Runnable rest) {
+    void read(Consumer<PacketBatch> arrived, Runnable receiving, Runnable rest) {
         try {
             while (!closed) {
-                PacketBatch packets = new PacketBatch(ARRIVED_KILOBYTES_MAX);
+                PacketBatch packets = new PacketBatch(arrivedKilobytesMax);
                 try {
                     packets.take(intake.unread(), DATA_BYTES_MAX);
+                    intake.shrink();
                 } finally {
                     // If a packet is malformed, still deliver the packets that precede it.
                     hand(packets, arrived, rest);
@@ -180,8 +186,11 @@ final class QuorumLink implements TransferLink {
                     rest.run();
                     takeStream(streamConsumers.take());
                 } else if (!packets.isFull()) {
+                    if (packets.messages().isEmpty() && intake.unread().hasRemaining()) {
+                        receiving.run();
+                    }
                     rest.run();
-                    intake.more();
+                    intake.more(QuorumCodec.announcedBytes(intake.unread()));
                 }
             }
         } catch (WireFormatException e) {
@@ -288,7 +297,7 @@ final class QuorumLink implements TransferLink {
         if (!closed) {
             closed = true;
             stream.close();
-            permits.release(ARRIVED_KILOBYTES_MAX);
+            permits.release(arrivedKilobytesMax);
             done.release();
             output.close();
             streamConsumers.add(new Discarding());

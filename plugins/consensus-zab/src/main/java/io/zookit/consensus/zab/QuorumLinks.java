@@ -226,7 +226,8 @@ final class QuorumLinks implements MemberLinks {
         }
         QuorumLink link;
         try {
-            link = new QuorumLink(name, stream.prompt(), clock.wallMillis(), settings.transferMillis());
+            link = new QuorumLink(
+                    name, stream.prompt(), clock.wallMillis(), settings.transferMillis(), settings.inputBytesMax());
         } catch (IOException e) {
             LOG.warn("Cannot use the quorum connection to {}: {}", stream.peer(), e.getMessage());
             stream.close();
@@ -235,7 +236,10 @@ final class QuorumLinks implements MemberLinks {
         try {
             threads.start("quorum-write", link::write);
             threads.start("quorum-read", () -> {
-                link.read(packets -> loop.enqueue(() -> arrived(link, packets)), loop::runCycles);
+                link.read(
+                        packets -> loop.enqueue(() -> arrived(link, packets)),
+                        new ProgressReporter(name),
+                        loop::runCycles);
                 loop.submit(() -> ended(link));
             });
         } catch (OutOfMemoryError noThread) {
@@ -245,6 +249,27 @@ final class QuorumLinks implements MemberLinks {
         }
         links.put(name, link);
         return true;
+    }
+
+    /** Reports that a long packet is still arriving. Used only by the link's reader thread. */
+    private final class ProgressReporter implements Runnable {
+        private static final int INTERVAL_MILLIS = 20;
+
+        private final long name;
+        private long dueMillis = Long.MIN_VALUE;
+
+        ProgressReporter(long name) {
+            this.name = name;
+        }
+
+        @Override
+        public void run() {
+            long now = clock.monotonicMillis();
+            if (now >= dueMillis) {
+                dueMillis = now + INTERVAL_MILLIS;
+                loop.enqueue(() -> member.dispatch(node -> node.receiving(name)));
+            }
+        }
     }
 
     private void arrived(QuorumLink link, PacketBatch packets) {

@@ -95,8 +95,8 @@ class LinkOutputTest {
 
     @Test
     void aReaderThatWaitsEndsWithTheLink() throws Exception {
-        QuorumLink link = new QuorumLink(1, leader, 0, 0);
-        threads.start("reader", () -> link.read(message -> {}, () -> {}));
+        QuorumLink link = new QuorumLink(1, leader, 0, 0, 8 << 20);
+        threads.start("reader", () -> link.read(message -> {}, () -> {}, () -> {}));
         threads.start("writer", link::write);
         link.close();
         threads.join();

@@ -1,8 +1,10 @@
 package io.zookit.consensus.zab;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.Id;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;
@@ -12,6 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -32,7 +35,7 @@ class QuorumLinkTest {
     void unprocessedPacketsApplyBackpressure() throws Exception {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket leader = new Socket(port.getInetAddress(), port.getLocalPort())) {
-            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0);
+            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0, 8 << 20);
             AtomicInteger kept = new AtomicInteger();
             LinkedBlockingQueue<PacketBatch> arrived = new LinkedBlockingQueue<>();
             threads.start("leader", () -> send(leader));
@@ -43,6 +46,7 @@ class QuorumLinkTest {
                                 kept.addAndGet(packets.messages().size());
                                 arrived.add(packets);
                             },
+                            () -> {},
                             () -> {}));
 
             int most = 0;
@@ -79,7 +83,7 @@ class QuorumLinkTest {
     void packetsBeforeAMalformedOneAreDelivered() throws Exception {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket leader = new Socket(port.getInetAddress(), port.getLocalPort())) {
-            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0);
+            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0, 8 << 20);
             LinkedBlockingQueue<PacketBatch> arrived = new LinkedBlockingQueue<>();
             JuteWriter bytes = new JuteWriter(100);
             QuorumCodec.write(bytes, new QuorumMessage.Commit(1));
@@ -88,7 +92,7 @@ class QuorumLinkTest {
             bytes.writeLong(3);
             bytes.writeInt(-2);
             leader.getOutputStream().write(bytes.toByteArray());
-            link.read(arrived::add, () -> {});
+            link.read(arrived::add, () -> {}, () -> {});
             assertEquals(
                     List.of(new QuorumMessage.Commit(1), new QuorumMessage.Ping(2)),
                     arrived.stream()
@@ -102,9 +106,9 @@ class QuorumLinkTest {
     void aReaderThatIsHeldBackEndsWithTheLink() throws Exception {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket leader = new Socket(port.getInetAddress(), port.getLocalPort())) {
-            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0);
+            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0, 8 << 20);
             LinkedBlockingQueue<PacketBatch> arrived = new LinkedBlockingQueue<>();
-            threads.start("reader", () -> link.read(arrived::add, () -> {}));
+            threads.start("reader", () -> link.read(arrived::add, () -> {}, () -> {}));
             PacketOutput out = new PacketOutput(leader.getOutputStream());
             for (int i = 1; i <= KEPT_MAX + 1; i++) {
                 out.write(new QuorumMessage.Proposal(i, new byte[TXN_BYTES]));
@@ -116,6 +120,46 @@ class QuorumLinkTest {
             link.close();
             threads.join();
             assertTrue(link.isClosed());
+        }
+    }
+
+    @Test
+    void packetsAboveTheInputLimitArriveWholeAndReportTheirProgress() throws Exception {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket leader = new Socket(port.getInetAddress(), port.getLocalPort())) {
+            PeerStream stream = PeerStream.plain(port.accept());
+            QuorumLink link = new QuorumLink(1, stream, 0, 0, 64 << 10);
+            LinkedBlockingQueue<QuorumMessage> arrived = new LinkedBlockingQueue<>();
+            AtomicInteger reports = new AtomicInteger();
+            threads.start(
+                    "reader",
+                    () -> link.read(
+                            packets -> {
+                                link.handled(packets, false);
+                                arrived.addAll(packets.messages());
+                            },
+                            reports::incrementAndGet,
+                            () -> {}));
+            byte[] payload = new byte[5_000_001];
+            new Random(1).nextBytes(payload);
+            List<Id> ids = List.of(new Id("digest", "x".repeat(20_000)));
+            PacketOutput out = new PacketOutput(leader.getOutputStream());
+            out.write(new QuorumMessage.Commit(1));
+            out.write(new QuorumMessage.Request(1, 2, 3, payload, ids));
+            out.write(new QuorumMessage.Proposal(2, payload));
+            out.write(new QuorumMessage.Commit(2));
+            out.flush();
+
+            assertEquals(new QuorumMessage.Commit(1), arrived.take());
+            QuorumMessage.Request request = (QuorumMessage.Request) arrived.take();
+            assertArrayEquals(payload, request.body());
+            assertEquals(ids, request.ids());
+            assertArrayEquals(payload, ((QuorumMessage.Proposal) arrived.take()).txn());
+            assertEquals(new QuorumMessage.Commit(2), arrived.take());
+            link.close();
+            threads.join();
+            assertTrue(reports.get() > 0);
+            assertTrue(stream.intake().unread().capacity() < 1 << 20, "the large buffer is released");
         }
     }
 }

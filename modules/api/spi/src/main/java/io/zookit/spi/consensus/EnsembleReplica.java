@@ -233,6 +233,21 @@ public interface EnsembleReplica extends Replica {
      */
     default void dataIncomplete() {}
 
+    /**
+     * Lets the replica apply logged transactions that are not known to be committed, so that a long synchronization does
+     * not fill its memory. Called only while LOOKING. Before the next role, each of them is either committed or
+     * {@link #truncated}. No connected client may observe them until then.
+     *
+     * @param zxid the last transaction to apply
+     */
+    default void replay(long zxid) {}
+
+    /**
+     * Reports a new estimate of whether the other members are without a leader too. While they are, the replica keeps its
+     * clients for longer, because they would not be served elsewhere. The initial estimate is false.
+     */
+    default void outageShared(boolean shared) {}
+
     /** Returns whether the configuration and the free space allow {@link #setDataAside} now. */
     default boolean maySetDataAside() {
         return false;

@@ -173,4 +173,16 @@ public final class RoleTransitions {
         clients.prepareForReload();
         startLeaderWait(clock.monotonicMillis());
     }
+
+    /** Applies transactions that may still be truncated, as a recovery does. Clients are disconnected first, so that no watch fires. */
+    public void replay(long zxid) {
+        endReadOnly();
+        clients.prepareForReplay();
+        apply.applyUpTo(zxid);
+    }
+
+    /** See {@link ConnectionRetention#outageShared}. */
+    public void outageShared(boolean shared) {
+        clients.outageShared(shared);
+    }
 }

@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps client connections across an election, which usually takes less time than a reconnect. Their requests stay
  * queued until the next role starts. If no leader is found in time, this server may be partitioned, so its clients
- * are disconnected and try another one.
+ * are disconnected and try another one. If the other members have no leader either, a client stays for a third of its
+ * session timeout. That covers its lease, and still leaves it time to find a member that does serve.
  *
  * <p>Local sessions survive if each of their earlier requests has been applied or will never execute.
  *
@@ -40,6 +41,9 @@ public final class ConnectionRetention implements TimedTask {
      * their sessions by trying another member.
      */
     private static final int LOCAL_WAIT_FACTOR = 4;
+
+    /** The interval at which an extended wait is reconsidered. */
+    private static final int RECHECK_MILLIS = 200;
 
     private static final long NOT_WAITING = Long.MAX_VALUE;
 
@@ -56,7 +60,11 @@ public final class ConnectionRetention implements TimedTask {
 
     private long waitStartMillis;
     private long waitEndMillis = NOT_WAITING;
-    private long localWaitEndMillis = NOT_WAITING;
+
+    /** When the wait of the connections that have a session is next reconsidered. */
+    private long recheckMillis = NOT_WAITING;
+
+    private boolean outageShared;
 
     /** The epoch of the last role. */
     private long lastEpoch;
@@ -91,14 +99,20 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Returns whether the requests of a connection stay queued until there is a leader. */
     public boolean waitsForLeader(ClientConnection connection) {
-        return waitEndMillis != NOT_WAITING || (localWaitEndMillis != NOT_WAITING && connection.hasLocalSession());
+        return waitEndMillis != NOT_WAITING
+                || (recheckMillis != NOT_WAITING && connection.session() != null && !connection.isAbandoned());
+    }
+
+    /** Records whether the other members are probably without a leader too. */
+    public void outageShared(boolean shared) {
+        outageShared = shared;
     }
 
     /** Starts or restarts the wait for a leader. */
     public void startWait(long nowMillis) {
         waitStartMillis = nowMillis;
         waitEndMillis = nowMillis + options.leaderWaitMillis();
-        localWaitEndMillis = nowMillis + (long) LOCAL_WAIT_FACTOR * options.leaderWaitMillis();
+        recheckMillis = waitEndMillis;
     }
 
     /** Records whether requests are pending at the end of a role, before any of them is discarded. */
@@ -173,7 +187,7 @@ public final class ConnectionRetention implements TimedTask {
     private void resumeClients(boolean knowsAllMoves) {
         requestsInDoubt = false;
         waitEndMillis = NOT_WAITING;
-        localWaitEndMillis = NOT_WAITING;
+        recheckMillis = NOT_WAITING;
         forwarder.clearOrphans();
         sessions.continueLocalSessions();
         boolean servesClients = options.leaderServes() || !role.leads();
@@ -212,23 +226,33 @@ public final class ConnectionRetention implements TimedTask {
             return;
         }
         String reason = "there has been no leader for " + (nowMillis - waitStartMillis) + " ms";
+        Predicate<ClientConnection> leaves = each -> nowMillis - waitStartMillis >= extendedWaitMillis(each);
         if (role.serves()) {
             // The sync of resumeAfterSync has timed out.
             resumeWithoutClients();
-        } else if (nowMillis < localWaitEndMillis && !role.readsOnly() && hasLocalSessions()) {
+        } else if (!role.readsOnly() && connections.stream().anyMatch(leaves.negate())) {
             waitEndMillis = NOT_WAITING;
-            responses.abandon(proposals.queue(), connection -> !connection.hasLocalSession());
-            disconnectClients(reason, connection -> !connection.hasLocalSession());
+            recheckMillis = nowMillis + Math.min(RECHECK_MILLIS, options.leaderWaitMillis());
+            responses.abandon(proposals.queue(), leaves);
+            disconnectClients(reason, leaves);
         } else {
             endWait(reason);
         }
     }
 
+    /** Returns how long a connection may wait beyond the usual limit, counting from the start of the wait. */
+    private long extendedWaitMillis(ClientConnection connection) {
+        Session<ClientConnection> session = connection.session();
+        if (session == null || connection.isAbandoned() || connection.isClosed() || options.leaderWaitMillis() == 0) {
+            return 0;
+        }
+        long localMillis = connection.hasLocalSession() ? (long) LOCAL_WAIT_FACTOR * options.leaderWaitMillis() : 0;
+        return Math.max(localMillis, outageShared ? session.timeoutMillis() / 3 : 0);
+    }
+
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return localWaitEndMillis != NOT_WAITING && role.readsOnly()
-                ? nowMillis
-                : Math.min(waitEndMillis, localWaitEndMillis);
+        return recheckMillis != NOT_WAITING && role.readsOnly() ? nowMillis : Math.min(waitEndMillis, recheckMillis);
     }
 
     /** Ends the sessions of read-only mode. */
@@ -239,14 +263,23 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Disconnects all clients before the state is replaced, because they would miss watch events. */
     public void prepareForReload() {
-        endWait("the server state is being reloaded");
+        prepareForUnseenChanges("the server state is being reloaded");
+    }
+
+    /** Disconnects all clients before transactions are applied that may not be committed. */
+    public void prepareForReplay() {
+        prepareForUnseenChanges("this server is far behind its leader");
+    }
+
+    private void prepareForUnseenChanges(String reason) {
+        endWait(reason);
         // The new state shows whether such a session is global, but not whether it has been global and has ended.
         sessions.endLocalSessions(Session::isUpgrading);
     }
 
     private void endWait(String reason) {
         waitEndMillis = NOT_WAITING;
-        localWaitEndMillis = NOT_WAITING;
+        recheckMillis = NOT_WAITING;
         responses.abandon(proposals.queue(), connection -> true);
         forwarder.clearOrphans();
         disconnectClients(reason, connection -> true);

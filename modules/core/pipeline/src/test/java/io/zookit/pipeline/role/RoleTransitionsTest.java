@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 class RoleTransitionsTest {
 
     private static final int HELD_BYTES = 1 << 15;
+    private static final int BRIEF_WAIT_MILLIS = 20;
 
     private final PipelineFixture fixture = new PipelineFixture();
     private final Set<ClientConnection> connections = new HashSet<>();
@@ -42,9 +43,14 @@ class RoleTransitionsTest {
     private final RoleTransitions transitions = transitions(fixture, retention);
 
     static ConnectionRetention retention(PipelineFixture fixture, Set<ClientConnection> connections) {
+        return retention(fixture, connections, EnsembleOptions.DEFAULT);
+    }
+
+    private static ConnectionRetention retention(
+            PipelineFixture fixture, Set<ClientConnection> connections, EnsembleOptions options) {
         return new ConnectionRetention(
                 fixture.server,
-                EnsembleOptions.DEFAULT,
+                options,
                 connections,
                 fixture.sessions,
                 fixture.forwarder,
@@ -340,6 +346,59 @@ class RoleTransitionsTest {
         endRole();
         assertFalse(fixture.proposals.queue().isEmpty());
         assertTrue(fixture.proposals.hasCredit());
+    }
+
+    /** Ends the role of a server that waits only briefly by default, during an outage of all members. */
+    private ConnectionRetention sharedOutage() {
+        endRole();
+        ConnectionRetention brief = retention(
+                fixture,
+                connections,
+                new EnsembleOptions(
+                        true, BRIEF_WAIT_MILLIS, EnsembleOptions.NEVER, EnsembleOptions.DEFAULT.sessionScope()));
+        brief.startWait(fixture.clock.monotonicMillis());
+        brief.outageShared(true);
+        return brief;
+    }
+
+    private void forward(ConnectionRetention brief, long millis) {
+        fixture.clock.forward(millis);
+        brief.run(fixture.clock.monotonicMillis());
+    }
+
+    @Test
+    void aSharedOutageKeepsAClientForAThirdOfItsTimeout() {
+        Client client = open();
+        write(client, 0);
+        ConnectionRetention brief = sharedOutage();
+        forward(brief, PipelineFixture.TIMEOUT_MILLIS / 3 - 1);
+        assertTrue(brief.waitsForLeader(client.connection));
+        assertEquals(1, client.connection.waitingCount());
+        assertFalse(brief.waitsForLeader(new Client().connection));
+        forward(brief, BRIEF_WAIT_MILLIS);
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    @Test
+    void clientIsDisconnectedOnceAnotherMemberMayServe() {
+        Client client = open();
+        ConnectionRetention brief = sharedOutage();
+        forward(brief, BRIEF_WAIT_MILLIS);
+        assertFalse(client.connection.isAbandoned());
+        brief.outageShared(false);
+        forward(brief, BRIEF_WAIT_MILLIS);
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    @Test
+    void aReplayDisconnectsTheClientsAndEmptiesTheQueue() {
+        Client client = open();
+        write(client, 0);
+        endRole();
+        transitions.replay(fixture.proposals.lastZxid());
+        assertTrue(client.connection.isAbandoned());
+        assertTrue(fixture.proposals.queue().isEmpty());
+        assertEquals(fixture.proposals.lastZxid(), fixture.state.tree().lastZxid());
     }
 
     private void assertRetried(Client client, OpCode code) {

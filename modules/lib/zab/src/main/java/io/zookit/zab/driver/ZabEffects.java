@@ -101,6 +101,12 @@ public interface ZabEffects {
     void commit(long zxid);
 
     /**
+     * Lets a replica that does not serve apply the transactions up to {@code zxid} instead of holding them in memory. They
+     * may still be truncated, so its state then counts as recovered from the log.
+     */
+    default void replay(long zxid) {}
+
+    /**
      * Reports a role change. For LOOKING, the replica stops serving, and its pending requests get no response from this
      * role. With session fencing it may keep its client connections, and retry those requests in the next role. For any
      * other role, it starts serving from the state of the last {@link #commit}. For LEADING, the next transaction is

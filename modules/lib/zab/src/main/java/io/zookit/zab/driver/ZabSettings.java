@@ -45,8 +45,8 @@ public record ZabSettings(
      * @param historyBytesMax the maximum total size of those transactions
      * @param logSyncTransactionsMax the maximum number of transactions sent to a learner from the on-disk log, above which
      *     a snapshot is sent instead; 0 always selects the snapshot
-     * @param linkBytesMax the maximum number of bytes that a learner has been sent but has not confirmed receiving; a
-     *     learner that exceeds it is disconnected
+     * @param linkBytesMax the maximum size of the committed transactions that a learner has not confirmed receiving,
+     *     apart from the largest one
      * @param counterMax the counter of the last zxid of an epoch; a leader that reaches it steps down
      */
     public record Limits(

@@ -29,6 +29,7 @@ final class Broadcast implements BroadcastState {
     private final MembershipTracker members;
     private final Transitions transitions;
     private final Learners learners;
+    private final FlowControl flow;
     private final LongConsumer beforeCommit;
     private long epoch;
     private boolean begun;
@@ -61,6 +62,7 @@ final class Broadcast implements BroadcastState {
         this.members = members;
         this.transitions = transitions;
         this.learners = learners;
+        this.flow = new FlowControl(clock, members, learners);
         this.committedZxid = storage.log().lastZxid();
     }
 
@@ -83,6 +85,10 @@ final class Broadcast implements BroadcastState {
     @Override
     public long epoch() {
         return epoch;
+    }
+
+    FlowControl flow() {
+        return flow;
     }
 
     long lastProposed() {
@@ -148,7 +154,7 @@ final class Broadcast implements BroadcastState {
         if (next != null) {
             members.proposed(next);
         }
-        learners.dropSlow(lastProposed);
+        learners.requestConfirmations(lastProposed);
         return true;
     }
 
@@ -175,7 +181,7 @@ final class Broadcast implements BroadcastState {
         if (!begun) {
             return;
         }
-        long committable = committable();
+        long committable = flow.admit(committedZxid, committable());
         beforeCommit.accept(committable);
         announce(committable);
         if (reconfigurationZxid != 0 && committedZxid >= reconfigurationZxid) {

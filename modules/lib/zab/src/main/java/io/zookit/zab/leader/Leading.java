@@ -19,6 +19,7 @@ import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.Synchronization;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -117,6 +118,16 @@ public final class Leading extends ActiveRole {
         return Optional.of(learners);
     }
 
+    @Override
+    public Set<Long> downVoters() {
+        return monitor.downVoters();
+    }
+
+    @Override
+    public boolean isDeposedByPause() {
+        return serves() && monitor.isDeposedByPause();
+    }
+
     private boolean serves() {
         return phase == Phase.BROADCAST;
     }
@@ -158,6 +169,15 @@ public final class Leading extends ActiveRole {
             learners.drop(learner, "sent " + message.getClass().getSimpleName() + " before it was synchronized");
         } else {
             service(learner, message);
+        }
+    }
+
+    @Override
+    public void receiving(long link) {
+        Learner learner = learners.get(link);
+        if (learner != null && learner.isSynced()) {
+            learners.restartTimeout(learner);
+            monitor.received(learner);
         }
     }
 
@@ -336,8 +356,10 @@ public final class Leading extends ActiveRole {
             effects.deliver(learner.link(), pong);
         }
         syncs.endIfEnough();
-        syncs.release();
-        transfer.proceed();
+        if (broadcast.flow().isWaiting()) {
+            broadcast.commitIfEnough();
+        }
+        releaseSyncs();
     }
 
     @Override
@@ -371,6 +393,13 @@ public final class Leading extends ActiveRole {
             transitions.startElection("no quorum has synchronized with this server within initLimit");
             return;
         }
+        if (clock.nowMillis() >= broadcast.flow().nextDeadlineMillis()) {
+            broadcast.commitIfEnough();
+            releaseSyncs();
+            if (hasEnded()) {
+                return;
+            }
+        }
         discovery.probeIfDue();
         learners.dropSilent();
         if (serves()) {
@@ -379,6 +408,11 @@ public final class Leading extends ActiveRole {
         if (monitor.tick()) {
             election.eligibility().isolated();
             transitions.startElection("this leader has received no heartbeats from a quorum");
+            return;
+        }
+        if (isDeposedByPause()) {
+            // Followers that rejoined this epoch would have to disconnect their clients.
+            transitions.startElection("the followers have left during a pause of this leader");
             return;
         }
         if (clock.nowMillis() >= pingMillis) {
@@ -403,7 +437,7 @@ public final class Leading extends ActiveRole {
 
     @Override
     public long nextDeadlineMillis() {
-        if (serves() && publisher.isDue()) {
+        if ((serves() && publisher.isDue()) || isDeposedByPause()) {
             return clock.nowMillis();
         }
         long phaseEnd = serves() ? Long.MAX_VALUE : Math.min(phaseEndMillis(), discovery.probeMillis());
@@ -412,6 +446,7 @@ public final class Leading extends ActiveRole {
                 ? phaseEnd
                 : Math.min(phaseEnd, storage.stalls().deadlineMillis());
         end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));
+        end = Math.min(end, broadcast.flow().nextDeadlineMillis());
         return Math.min(Math.min(pingMillis, end), learners.nextDeadlineMillis());
     }
 

@@ -11,11 +11,17 @@ import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Sends a leader's heartbeats, and detects that the leader is cut off from its quorum. The leader then steps down after
  * about twice the heartbeat timeout, so that its clients reconnect to the successor before the successor expires their
  * sessions. {@code LeaderMonitor} performs the corresponding check on learners.
+ *
+ * <p>The leader stays if it cannot have a successor, because too many voters were already down. Its clients would find no
+ * other member, and it is still limited by their leases and by {@code syncLimit}.
  *
  * <p>Heartbeats are used only if every voter has enabled them, and the longest timeout of any voter applies. Heartbeats
  * are also disabled while a connected observer does not support session leases (time-limited permissions to serve a
@@ -35,6 +41,9 @@ final class QuorumMonitor {
      * may have missed the message that disables them.
      */
     private final HeartbeatTimer timer = new HeartbeatTimer();
+
+    /** When each voter was last heard, on any link. */
+    private final Map<Long, Long> heardMillis = new HashMap<>();
 
     private int timeoutMillis;
     private long quorumMillis;
@@ -77,18 +86,22 @@ final class QuorumMonitor {
 
     /** Records a message from a learner. */
     void received(Learner learner) {
+        if (learner.receivedMillis() != timer.activeMillis() && members.isVoter(learner.serverId())) {
+            heardMillis.put(learner.serverId(), timer.activeMillis());
+        }
         learner.receivedMillis(timer.activeMillis());
     }
 
     /** Handles a voter's notification, which may be the response to a probe. */
     void voteReceived(long serverId, ElectionNotification vote) {
+        heardMillis.put(serverId, timer.activeMillis());
         Learner learner = learners.ofVoter(serverId);
         if (learner != null && vote.state() == PeerState.FOLLOWING && vote.leader() == members.self()) {
             received(learner);
         }
     }
 
-    /** Advances the time, and returns whether the quorum is lost. */
+    /** Advances the time, and returns whether the leader must step down. */
     boolean tick() {
         if (timer.timeoutMillis() == 0 || !timer.tick(clock.nowMillis())) {
             return false;
@@ -99,7 +112,32 @@ final class QuorumMonitor {
             return false;
         }
         election.probe(members.voters());
-        return timer.activeMillis() - quorumMillis >= timer.timeoutMillis() * 3L / 2;
+        return timer.activeMillis() - quorumMillis >= timer.timeoutMillis() * 3L / 2 && mayHaveSuccessor();
+    }
+
+    /** Returns whether the other voters can elect a leader, by themselves or because they are waiting for this server. */
+    private boolean mayHaveSuccessor() {
+        Set<Long> down = downVoters();
+        return members.activeQuorum().holds(id -> id != members.self() && !down.contains(id))
+                || members.quorum()
+                        .holds(id -> id == members.self()
+                                || timer.activeMillis() - heardMillis(id) < timer.timeoutMillis() / 2);
+    }
+
+    /** Returns the voters that had been silent for the timeout when the quorum was last present, and still are. */
+    Set<Long> downVoters() {
+        Set<Long> down = members.voters();
+        down.removeIf(id -> id == members.self() || heardMillis(id) >= quorumMillis - timer.timeoutMillis());
+        return down;
+    }
+
+    private long heardMillis(long serverId) {
+        return heardMillis.getOrDefault(serverId, 0L);
+    }
+
+    /** Returns whether the followers have left during a pause of this leader. */
+    boolean isDeposedByPause() {
+        return timer.hasJustPaused() && !members.activeQuorum().holds(learners::hasHistory);
     }
 
     private void sendHeartbeats() {

@@ -52,9 +52,9 @@ final class StalledVoters {
         this.broadcast = broadcast;
     }
 
-    /** Disconnects the followers that have not acknowledged a proposal in time. */
+    /** Disconnects the followers that have not acknowledged a proposal in time, unless the quorum needs them. */
     void dropFollowers() {
-        if (!quorumIsProgressing(id -> true)) {
+        if (!quorumIsProgressing(learners::hasHistory)) {
             quorumStalledMillis = clock.nowMillis();
         }
         for (Learner learner : learners.copy()) {

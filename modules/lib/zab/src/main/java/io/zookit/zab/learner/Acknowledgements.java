@@ -26,6 +26,13 @@ final class Acknowledgements {
         coveredZxid = committedAtNewLeader;
     }
 
+    /** Forgets the transactions that are committed before NEWLEADER, whose ACK will cover them. */
+    void covered(long zxid) {
+        while (!unacknowledged.isEmpty() && unacknowledged.element() <= zxid) {
+            unacknowledged.remove();
+        }
+    }
+
     void appended(long zxid) {
         unacknowledged.add(zxid);
         sendDurable();

@@ -41,6 +41,9 @@ final class LeaderMonitor {
     private long receivedMillis;
     private boolean suspects;
 
+    /** When the latest suspicion ended. */
+    private long suspectedMillis = Long.MIN_VALUE;
+
     LeaderMonitor(NodeClock clock, MembershipTracker members, Election election, LeaderLink link) {
         this.clock = clock;
         this.members = members;
@@ -65,6 +68,7 @@ final class LeaderMonitor {
         receivedMillis = timer.activeMillis();
         if (suspects) {
             suspects = false;
+            suspectedMillis = timer.activeMillis();
             lostMillis.clear();
         }
     }
@@ -72,6 +76,11 @@ final class LeaderMonitor {
     /** Handles a voter's notification, which may be the response to a probe. */
     void voteReceived(long serverId, ElectionNotification vote, long epoch) {
         boolean sameLeader = vote.state() != PeerState.LOOKING && vote.leader() == leader && vote.peerEpoch() <= epoch;
+        if (vote.state() == PeerState.LOOKING && suspectedMillis >= timer.activeMillis() - timer.timeoutMillis() / 2) {
+            // That voter may have left on the strength of this server's suspicion. It can keep its clients only in a
+            // new epoch.
+            suspects = true;
+        }
         if (sameLeader && serverId == leader) {
             received();
         } else if (suspects && (!sameLeader || Election.suspectsLeader(vote))) {
@@ -107,7 +116,8 @@ final class LeaderMonitor {
         if (suspects
                 && members.quorum()
                         .holds(id -> id == members.self() || lostMillis.getOrDefault(id, Long.MIN_VALUE) >= oldest)) {
-            link.abandon("the leader, server " + leader + ", has been silent for " + silenceMillis()
+            link.abandon("the leader, server " + leader + ", has been silent for "
+                    + Math.max(silenceMillis(), timer.timeoutMillis())
                     + " ms, and a quorum has also lost contact with it");
         }
     }

@@ -23,6 +23,7 @@ import io.zookit.zab.tracker.Synchronization;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +61,7 @@ public final class LearnerRole extends ActiveRole {
 
     /**
      * Whether the leader has committed a transaction of its own epoch, which proves that it has a quorum. From then on,
-     * committed transactions can be applied without waiting for UPTODATE, instead of being held in memory until the
-     * whole history has arrived.
+     * its commits take effect without waiting for UPTODATE.
      */
     private boolean established;
 
@@ -131,6 +131,16 @@ public final class LearnerRole extends ActiveRole {
     @Override
     public boolean suspectsLeader() {
         return monitor.suspectsLeader();
+    }
+
+    @Override
+    public Set<Long> downVoters() {
+        return link.isSupervised() ? directory.disconnectedVoters() : Set.of();
+    }
+
+    @Override
+    public boolean joinsEpochAfter(long epoch) {
+        return handshake.epoch() > epoch;
     }
 
     // ---- time, votes and links
@@ -231,6 +241,15 @@ public final class LearnerRole extends ActiveRole {
         }
     }
 
+    @Override
+    public void receiving(long from) {
+        if (master != null && from > 0) {
+            master.receiving(from);
+        } else if (link.is(from) && link.isUp()) {
+            handshake.recordLeaderActivity();
+        }
+    }
+
     private void handle(QuorumMessage message) {
         if (message instanceof QuorumMessage.Proposal proposal) {
             append(proposal.zxid(), proposal.txn());
@@ -289,15 +308,20 @@ public final class LearnerRole extends ActiveRole {
             if (master != null) {
                 master.committed(zxid, designatedLeader);
             }
+            if (handshake.receivesHistory()) {
+                acks.covered(zxid);
+            }
             established |= Zxid.epoch(zxid) == handshake.epoch();
             applyCommits();
         }
     }
 
-    /** Applies the leader's commits. Before UPTODATE they are applied only if the leader is known to have a quorum. */
+    /** Applies the leader's commits. Before UPTODATE they count as committed only if the leader is known to have a quorum. */
     private void applyCommits() {
         if (handshake.isComplete() || (established && !storage.log().isBusy())) {
             storage.commit(history.committedZxid());
+        } else if (!storage.log().isBusy()) {
+            storage.replayIfLong(history.committedZxid());
         }
     }
 

@@ -119,6 +119,13 @@ final class ObserverMaster implements BroadcastState {
         observers.restartTimeout(observer);
     }
 
+    void receiving(long link) {
+        Learner observer = observers.get(link);
+        if (observer != null && observer.isSynced()) {
+            observers.restartTimeout(observer);
+        }
+    }
+
     private void introduced(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.ObserverInfo hello
                 && hello.info().protocolVersion() >= LearnerInfo.PROTOCOL_VERSION) {
@@ -233,7 +240,12 @@ final class ObserverMaster implements BroadcastState {
             }
         }
         committedZxid = zxid;
-        observers.dropSlow(lastZxid());
+        observers.requestConfirmations(lastZxid());
+        for (Learner observer : observers.copy()) {
+            if (observers.lags(observer, zxid)) {
+                observers.dropAsTooSlow(observer);
+            }
+        }
     }
 
     /** Starts the synchronization of the observers that were ahead of this server or throttled. */

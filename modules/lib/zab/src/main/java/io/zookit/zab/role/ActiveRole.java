@@ -9,6 +9,7 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.Synchronization;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -82,6 +83,24 @@ public class ActiveRole {
     public void leaderLinkDown(long link) {}
 
     public void received(long link, QuorumMessage message) {}
+
+    /** Called when part of a message has arrived. */
+    public void receiving(long link) {}
+
+    /** Returns the voters that were already missing while this role still had a quorum. */
+    public Set<Long> downVoters() {
+        return Set.of();
+    }
+
+    /** Returns whether this server leads, but its followers have left while it was paused. */
+    public boolean isDeposedByPause() {
+        return false;
+    }
+
+    /** Returns whether this server has been elected, or has been offered an epoch after the given one. */
+    public boolean joinsEpochAfter(long epoch) {
+        return state() == PeerState.LEADING;
+    }
 
     /** Called when a write of the log, the epochs or the {@code SyncMark} has become durable. */
     public void durableChanged() {}

@@ -11,6 +11,7 @@ public final class HeartbeatTimer {
     private int timeoutMillis;
     private long lastMillis;
     private long activeMillis;
+    private long pausedMillis = Long.MIN_VALUE;
     private long dueMillis = Long.MAX_VALUE;
 
     /** Returns the timeout, or 0 if the timer is stopped. */
@@ -32,6 +33,9 @@ public final class HeartbeatTimer {
     /** Advances the time, and returns whether a heartbeat is due. */
     public boolean tick(long nowMillis) {
         activeMillis += Math.min(nowMillis - lastMillis, 2L * intervalMillis());
+        if (nowMillis - lastMillis > timeoutMillis / 2) {
+            pausedMillis = activeMillis;
+        }
         lastMillis = nowMillis;
         if (nowMillis < dueMillis) {
             return false;
@@ -43,6 +47,11 @@ public final class HeartbeatTimer {
     /** Returns the time of a clock that does not advance while this server is paused. */
     public long activeMillis() {
         return activeMillis;
+    }
+
+    /** Returns whether this server has just resumed from a pause that its peers may have taken for a failure. */
+    public boolean hasJustPaused() {
+        return pausedMillis >= activeMillis - timeoutMillis;
     }
 
     public long nextDeadlineMillis() {

@@ -20,6 +20,7 @@ public final class RetryPolicy {
 
     private long observerMasterAttempts;
     private long earliestElectionMillis = Long.MIN_VALUE;
+    private long yieldEndMillis = Long.MIN_VALUE;
 
     public RetryPolicy(ZabSettings settings, NodeClock clock, long seed) {
         this.settings = settings;
@@ -40,6 +41,16 @@ public final class RetryPolicy {
     public void delayObserverElection() {
         earliestElectionMillis =
                 clock.nowMillis() + randomMillis(settings.observerLimits().electionDelayMillis());
+    }
+
+    /** Lets the other voters elect a leader without this server, which has paused and may do so again. */
+    public void yieldElection() {
+        yieldEndMillis = clock.nowMillis() + settings.timing().heartbeat() / 2;
+        earliestElectionMillis = yieldEndMillis;
+    }
+
+    public boolean isYielding() {
+        return clock.nowMillis() < yieldEndMillis;
     }
 
     public int observerConnectDelayMillis() {

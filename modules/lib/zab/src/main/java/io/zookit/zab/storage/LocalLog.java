@@ -22,6 +22,9 @@ public final class LocalLog {
     /** The heap that a transaction takes while it waits for the disk, in addition to its record. */
     private static final int QUEUE_ENTRY_BYTES = 64;
 
+    /** The heap that a transaction takes in the replica until it is applied, in addition to its record. */
+    private static final int UNAPPLIED_ENTRY_BYTES = 192;
+
     /** The limit of the backlog, as a multiple of the limit of the in-memory history. */
     private static final int BACKLOG_FACTOR = 8;
 
@@ -40,6 +43,11 @@ public final class LocalLog {
 
     /** The heap that the transactions after {@link #durableZxid} take. */
     private long backlogBytes;
+
+    /** The heap that the replica needs for the transactions that were appended since it last applied any. */
+    private long unappliedBytes;
+
+    private int largestUnappliedBytes;
 
     /** The {@link HistoryOrigin} of the history. */
     private long origin;
@@ -84,6 +92,16 @@ public final class LocalLog {
         return backlogBytes > backlogBytesMax;
     }
 
+    /** Returns whether the unapplied transactions, apart from the largest, exceed the limit of the backlog. */
+    boolean hasTooMuchUnapplied() {
+        return unappliedBytes - largestUnappliedBytes > backlogBytesMax;
+    }
+
+    void applied() {
+        unappliedBytes = 0;
+        largestUnappliedBytes = 0;
+    }
+
     public boolean isBusy() {
         return work != Work.NONE;
     }
@@ -126,6 +144,8 @@ public final class LocalLog {
         lastZxid = zxid;
         recent.add(zxid, record);
         backlogBytes += QUEUE_ENTRY_BYTES + record.length;
+        unappliedBytes += UNAPPLIED_ENTRY_BYTES + record.length;
+        largestUnappliedBytes = Math.max(largestUnappliedBytes, record.length);
         effects.append(zxid, record);
     }
 

@@ -58,10 +58,23 @@ public final class LocalStorage {
     public void commit(long zxid) {
         if (zxid > committedZxid) {
             committedZxid = zxid;
+            log.applied();
             effects.commit(zxid);
         }
         floor.rise(committedZxid);
         log.recent().trim(Math.min(committedZxid, log.durableZxid()));
+    }
+
+    /**
+     * Bounds the memory for a history that a leader has sent as committed, while that leader is not known to have a quorum.
+     * A long history is applied as a restart would apply it. The commit floor stays, because a later leader may truncate it.
+     */
+    public void replayIfLong(long zxid) {
+        if (zxid > committedZxid && log.hasTooMuchUnapplied()) {
+            log.applied();
+            effects.replay(zxid);
+        }
+        log.recent().trim(Math.min(zxid, log.durableZxid()));
     }
 
     /**

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory cache of the most recent transactions. It holds all transactions that are uncommitted or not yet
+ * An in-memory cache of the most recent transactions. It holds all transactions that no leader has committed or that are not yet
  * durable, and as many others as its size limits allow. A leader can almost always synchronize a learner from this cache without reading the disk.
  */
 public final class RecentLog {

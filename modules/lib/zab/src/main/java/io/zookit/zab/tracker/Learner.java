@@ -33,8 +33,10 @@ public final class Learner {
     private final ZabEffects effects;
     private final long link;
 
-    /** For each outstanding ping, the number of bytes that were sent before it. */
-    private final ArrayDeque<Long> pings = new ArrayDeque<>();
+    /** An outstanding ping, with the last proposal and the number of bytes that were sent before it. */
+    private record OpenPing(long zxid, long sentBytes) {}
+
+    private final ArrayDeque<OpenPing> pings = new ArrayDeque<>();
 
     private Step step = Step.CONNECTED;
     private long serverId = Membership.NO_SERVER;
@@ -59,6 +61,10 @@ public final class Learner {
     private long ackMillis;
     private long sentBytes;
     private long confirmedBytes;
+    private long owesSinceMillis = Long.MAX_VALUE;
+    private long waitedMillis;
+    private boolean delaysCommits;
+    private int largestTxnBytes;
     private long pingsSent;
     private long pingsAnswered;
     private long roundPing = Long.MAX_VALUE;
@@ -212,6 +218,7 @@ public final class Learner {
         ackedZxid = Math.max(ackedZxid, historyEnd);
         progressMillis = nowMillis;
         confirmedBytes = sentBytes;
+        owesSinceMillis = Long.MAX_VALUE;
     }
 
     /** Records that the on-disk log is being sent up to a zxid. */
@@ -265,12 +272,64 @@ public final class Learner {
 
     public void send(QuorumMessage message, int txnBytes) {
         sentBytes += txnBytes;
+        largestTxnBytes = Math.max(largestTxnBytes, txnBytes);
         send(message);
     }
 
     /** Returns the number of bytes sent whose receipt the learner has not confirmed. */
     long unconfirmedBytes() {
         return sentBytes - confirmedBytes;
+    }
+
+    /** Returns the number of unconfirmed bytes that no outstanding ping will confirm. */
+    long bytesSincePing() {
+        return sentBytes - (pings.isEmpty() ? confirmedBytes : pings.getLast().sentBytes());
+    }
+
+    /**
+     * Returns the <em>lag</em>: the unconfirmed bytes that the sender holds only for this learner. Uncommitted proposals
+     * are held anyway. The largest transaction does not count either, so that any limit admits it.
+     */
+    long lagBytes(long committedZxid) {
+        if (step != Step.SERVING) {
+            return unconfirmedBytes() - largestTxnBytes;
+        }
+        long end = confirmedBytes;
+        long largest = 0;
+        for (OpenPing ping : pings) {
+            if (observer || ping.zxid() <= committedZxid) {
+                largest = Math.max(largest, ping.sentBytes() - end);
+                end = ping.sentBytes();
+            }
+        }
+        return end - confirmedBytes - largest;
+    }
+
+    /** Returns for how long a confirmation has been due, counting from the first call that found it due. */
+    public long measureSilenceMillis(long nowMillis) {
+        if (step == Step.SENT || !pings.isEmpty()) {
+            owesSinceMillis = Math.min(owesSinceMillis, nowMillis);
+        }
+        return owesSinceMillis == Long.MAX_VALUE ? 0 : nowMillis - owesSinceMillis;
+    }
+
+    /** Returns the number of bytes that the learner must receive before its next confirmation. */
+    public long nextConfirmationBytes() {
+        return pings.isEmpty() ? largestTxnBytes : pings.getFirst().sentBytes() - confirmedBytes;
+    }
+
+    public boolean delaysCommits() {
+        return delaysCommits;
+    }
+
+    public void delaysCommits(boolean delays) {
+        delaysCommits = delays;
+    }
+
+    /** Changes the balance of the time for which commits have waited for this learner, and returns it. It is never negative. */
+    public long addWaitedMillis(long millis) {
+        waitedMillis = Math.max(0, waitedMillis + millis);
+        return waitedMillis;
     }
 
     // ---- proposals
@@ -309,7 +368,7 @@ public final class Learner {
     public long ping(long zxid) {
         if (step == Step.SERVING) {
             pingsSent++;
-            pings.add(sentBytes);
+            pings.add(new OpenPing(zxid, sentBytes));
         }
         send(new QuorumMessage.Ping(zxid));
         return pingsSent;
@@ -319,18 +378,15 @@ public final class Learner {
         return pingsAnswered >= pingNumber;
     }
 
-    boolean hasOpenPing() {
-        return !pings.isEmpty();
-    }
-
     /** Records a ping response. Returns false if no ping was outstanding. */
     public boolean answered() {
-        Long sent = pings.poll();
-        if (sent == null) {
+        OpenPing ping = pings.poll();
+        if (ping == null) {
             return false;
         }
         pingsAnswered++;
-        confirmedBytes = Math.max(confirmedBytes, sent);
+        owesSinceMillis = Long.MAX_VALUE;
+        confirmedBytes = Math.max(confirmedBytes, ping.sentBytes());
         return true;
     }
 

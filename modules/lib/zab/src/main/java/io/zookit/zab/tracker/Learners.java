@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * connection id.
  */
 public final class Learners {
+    private static final int PINGS_PER_LIMIT = 8;
+
     private static final String THROTTLED = "waited initLimit for other learners to synchronize; see"
             + " leader.maxConcurrentSnapSyncs and leader.maxConcurrentDiffSyncs";
 
@@ -190,28 +192,28 @@ public final class Learners {
         return next;
     }
 
-    /**
-     * Drops each learner that has been sent too many bytes without confirming their receipt. At a quarter of that limit
-     * the learner is pinged, so that its response confirms the receipt of those bytes.
-     */
-    public void dropSlow(long lastProposed) {
-        long most = settings.limits().linkBytesMax();
-        boolean slow = false;
+    /** Pings each learner that has been sent many bytes since its last ping. The response confirms their receipt. */
+    public void requestConfirmations(long lastProposed) {
         for (Learner learner : byLink.values()) {
-            slow |= learner.isLive() && learner.unconfirmedBytes() > most;
-            if (learner.step() == Learner.Step.SERVING
-                    && learner.unconfirmedBytes() > most / 4
-                    && !learner.hasOpenPing()) {
+            if (learner.step() == Learner.Step.SERVING && learner.bytesSincePing() > pingIntervalBytes()) {
                 learner.ping(lastProposed);
             }
         }
-        if (slow) {
-            for (Learner learner : copy()) {
-                if (learner.isLive() && learner.unconfirmedBytes() > most) {
-                    drop(learner, "is too slow: " + learner.unconfirmedBytes() + " bytes are unconfirmed");
-                }
-            }
-        }
+    }
+
+    private long pingIntervalBytes() {
+        return settings.limits().linkBytesMax() / PINGS_PER_LIMIT;
+    }
+
+    /** Returns whether a learner has reached the limit for the committed transactions that it has not received. */
+    public boolean lags(Learner learner, long committedZxid) {
+        // The lag omits the largest interval between two pings, and the bytes after the last ping.
+        long most = settings.limits().linkBytesMax() - 2 * pingIntervalBytes();
+        return learner.isLive() && learner.unconfirmedBytes() > most && learner.lagBytes(committedZxid) > most;
+    }
+
+    public void dropAsTooSlow(Learner learner) {
+        drop(learner, "is too slow: " + learner.unconfirmedBytes() + " bytes are unconfirmed");
     }
 
     /** Pings all synchronized learners. */

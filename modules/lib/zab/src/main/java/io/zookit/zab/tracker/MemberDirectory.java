@@ -83,6 +83,13 @@ public final class MemberDirectory {
         return states;
     }
 
+    /** Returns the voters that the leader has reported as disconnected, or none if it has thereby reported the loss of its quorum. */
+    public Set<Long> disconnectedVoters() {
+        Set<Long> missing = members.voters();
+        missing.removeIf(id -> stateOf(id).connected());
+        return members.quorum().holds(id -> !missing.contains(id)) ? missing : Set.of();
+    }
+
     private MemberState stateOf(long serverId) {
         return serverId == members.self() ? own() : others.getOrDefault(serverId, MemberState.unknown(serverId));
     }

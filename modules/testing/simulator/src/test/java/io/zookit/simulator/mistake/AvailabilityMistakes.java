@@ -52,6 +52,22 @@ public final class AvailabilityMistakes {
                     Mutant.STALLED_LEADER_ALWAYS_STEPS_DOWN,
                     new Edit(ZAB, "Leading", "stalls.leaderMustStepDown()", "storage.stalls().isStalled()")),
             mutant(
+                    Mutant.LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN,
+                    new Edit(ZAB, "QuorumMonitor", "&& mayHaveSuccessor()", "")),
+            mutant(
+                    Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE,
+                    new Edit(PIPELINE, "ConnectionRetention", "outageShared = shared;", "")),
+            mutant(
+                    Mutant.LAGGING_MEMBER_DROPPED_AT_ONCE,
+                    new Edit(ZAB, "FlowControl", "waitedMillis < clock.syncMillis()", "false")),
+            mutant(
+                    Mutant.REPLAY_COUNTS_AS_A_COMMIT,
+                    new Edit(
+                            ZAB,
+                            "LocalStorage",
+                            "void replayIfLong(long zxid) {",
+                            "void replayIfLong(long zxid) { commit(zxid);")),
+            mutant(
                     Mutant.ELECTION_ENDS_LOCAL_SESSIONS,
                     new Edit(
                             PIPELINE,

@@ -216,6 +216,14 @@ public enum Mutant {
     COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD,
     /** A leader with a stalled disk steps down even if all other disks are stalled too. */
     STALLED_LEADER_ALWAYS_STEPS_DOWN,
+    /** A learner takes the history of a leader without a quorum for committed. */
+    REPLAY_COUNTS_AS_A_COMMIT,
+    /** Commits never wait for a lagging member. */
+    LAGGING_MEMBER_DROPPED_AT_ONCE,
+    /** A member disconnects its clients although no other member serves. */
+    CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE,
+    /** A leader steps down although too many voters are down to replace it. */
+    LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN,
     /** Every election ends all local sessions. */
     ELECTION_ENDS_LOCAL_SESSIONS,
     /** A new leader expires a session by the timeout that it had before it resumed with a longer one. */

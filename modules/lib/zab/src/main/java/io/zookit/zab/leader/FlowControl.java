@@ -1,0 +1,89 @@
+package io.zookit.zab.leader;
+
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.tracker.Learner;
+import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.MembershipTracker;
+
+/**
+ * Bounds the transactions that a leader holds for lagging learners. The replica limits the uncommitted proposals, so the
+ * lag grows only with commits, and delaying those slows the proposals.
+ *
+ * <p>Commits wait for a lagging member while it is catching up, because disconnecting it would also disconnect its
+ * clients. A follower that the quorum needs sets the pace by its acknowledgements, and is never disconnected here.
+ */
+final class FlowControl {
+    /** The interval at which a wait is reconsidered if no message arrives. */
+    private static final int CHECK_MILLIS = 20;
+
+    /** A learner gets one more millisecond to confirm each this many bytes. */
+    private static final int BYTES_PER_MILLI_MIN = 16 << 10;
+
+    private final NodeClock clock;
+    private final MembershipTracker members;
+    private final Learners learners;
+
+    private long checkedMillis;
+    private boolean waiting;
+
+    FlowControl(NodeClock clock, MembershipTracker members, Learners learners) {
+        this.clock = clock;
+        this.members = members;
+        this.learners = learners;
+        this.checkedMillis = clock.nowMillis();
+    }
+
+    /**
+     * Returns the zxid up to which transactions may be committed now, and disconnects a learner that has delayed them for too long.
+     *
+     * @param committableZxid the highest zxid that is durable on a quorum
+     */
+    long admit(long committedZxid, long committableZxid) {
+        boolean waited = waiting;
+        waiting = false;
+        if (committableZxid == committedZxid) {
+            return committedZxid;
+        }
+        long elapsedMillis = clock.nowMillis() - checkedMillis;
+        checkedMillis = clock.nowMillis();
+        Learner tooSlow = null;
+        for (Learner learner : learners.all()) {
+            boolean lags = learners.lags(learner, committedZxid) && !isNeeded(learner);
+            long silenceMillis = learner.measureSilenceMillis(clock.nowMillis());
+            long waitedMillis =
+                    learner.addWaitedMillis(waited && learner.delaysCommits() ? elapsedMillis : -elapsedMillis);
+            learner.delaysCommits(lags);
+            if (lags && tooSlow == null && !isWorthWaitingFor(learner, silenceMillis, waitedMillis)) {
+                tooSlow = learner;
+            } else {
+                waiting |= lags;
+            }
+        }
+        // Drop one at a time, because the quorum may then need the next.
+        if (tooSlow != null) {
+            learners.dropAsTooSlow(tooSlow);
+        }
+        return waiting ? committedZxid : committableZxid;
+    }
+
+    private boolean isNeeded(Learner learner) {
+        return !learner.isObserver()
+                && members.isVoter(learner.serverId())
+                && !members.quorum().holds(id -> id != learner.serverId() && learners.hasHistory(id));
+    }
+
+    /** @param waitedMillis the time for which commits have waited for the learner, less the time for which they have not */
+    private boolean isWorthWaitingFor(Learner learner, long silenceMillis, long waitedMillis) {
+        return members.newest().member(learner.serverId()) != null
+                && silenceMillis < clock.tickMillis() / 2 + learner.nextConfirmationBytes() / BYTES_PER_MILLI_MIN
+                && waitedMillis < clock.syncMillis();
+    }
+
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    long nextDeadlineMillis() {
+        return waiting ? checkedMillis + CHECK_MILLIS : Long.MAX_VALUE;
+    }
+}
