@@ -1,5 +1,7 @@
 package io.zookit.assembly;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.zookit.assembly.FaultSchedule.Option;
 import io.zookit.assembly.FaultSchedule.Software;
 import java.util.ArrayList;
@@ -7,12 +9,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
 
 /** Starts and ends the faults of one {@link FaultStep}, and determines which members must keep serving during them. */
@@ -202,15 +207,31 @@ final class FaultInjector {
     private void writeLargeValues(Member member) throws Exception {
         Client client = Client.connect(member.connectString());
         byte[] value = new byte[LARGE_VALUE_BYTES];
-        String path =
-                client.zk().create("/large-", value, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+        String path = "/large-" + member.id();
         Semaphore slots = new Semaphore(LARGE_WRITES_IN_FLIGHT);
+        CountDownLatch written = new CountDownLatch(1);
+        // Single writes may fail. The clients of the workload measure the disruption.
+        AsyncCallback.StatCallback completed = (code, at, context, stat) -> {
+            if (code == Code.NONODE.intValue()) {
+                client.zk()
+                        .create(
+                                path,
+                                null,
+                                ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                                CreateMode.EPHEMERAL,
+                                (result, same, unused, name) -> {},
+                                null);
+            } else if (code == Code.OK.intValue()) {
+                written.countDown();
+            }
+            slots.release();
+        };
         repeat(() -> {
             slots.acquire();
-            // These writes are only load. The clients of the workload measure the disruption.
-            client.zk().setData(path, value, -1, (code, at, context, stat) -> slots.release(), null);
+            client.zk().setData(path, value, -1, completed, null);
         });
         repairs.add(client::close);
+        assertTrue(written.await(Running.PATIENCE.toSeconds(), TimeUnit.SECONDS), "No large write has succeeded");
     }
 
     private void changeFiles(Fault fault, Member member) throws Exception {

@@ -129,7 +129,7 @@ final class EnsembleKeys {
                     MILLIS,
                     -1,
                     "How long a member without a leader keeps its clients connected and queues their requests; -1"
-                            + " means half a tick. Local sessions are held four times as long."),
+                            + " means half a tick. Local sessions are held four times as long. Unless this is 0, a session is held for half of its timeout while no other member is likely to serve."),
             prefixed("cnxTimeout", ValueForm.DURATION, 5000, "The timeout for connecting to another member.")
                     .ofPlugin(),
             prefixed("quorumCnxnTimeoutMs", MILLIS, -1, "The read timeout of election connections.")

@@ -28,8 +28,8 @@ final class OutageScope {
     private Set<Long> down = Set.of();
     private boolean interrupted;
 
-    /** Whether only a pause has ended the role, so that this server is about to rejoin. */
-    private boolean paused;
+    /** Whether the role has ended because a quorum gave up its silent leader, although this server can reach that quorum. */
+    private boolean deposed;
 
     private long lastEpoch;
     private long lastLeader;
@@ -50,7 +50,7 @@ final class OutageScope {
     void serviceEnded(ActiveRole role) {
         interrupted = true;
         down = role.downVoters();
-        paused = role.isDeposedByPause();
+        deposed = role.isDeposedByPause() || role.hasDeposedLeader();
         leaderlessMillis.values().removeIf(millis -> millis < clock.nowMillis() - EARLY_VOTE_MILLIS);
     }
 
@@ -70,7 +70,7 @@ final class OutageScope {
         boolean mayJoin = !storage.stalls().isStalled();
         // A former leader may receive the votes of an election in which it is not heard.
         boolean takesPart = mayJoin && lastLeader != members.self();
-        return (mayJoin && (paused || role.joinsEpochAfter(lastEpoch)))
+        return (mayJoin && (deposed || role.joinsEpochAfter(lastEpoch)))
                 || !members.activeQuorum()
                         .holds(id -> id != members.self()
                                 && !down.contains(id)

@@ -66,6 +66,14 @@ final class Roles implements Transitions {
         return role.state() == PeerState.LOOKING && !retries.isYielding();
     }
 
+    /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */
+    void voteReceived(long serverId, ElectionNotification vote) {
+        outage.voteReceived(serverId, vote);
+        if (serving || vote.state() != PeerState.LEADING || !retries.avoids(serverId, vote.peerEpoch())) {
+            role.voteReceived(serverId, vote);
+        }
+    }
+
     ActiveRole current() {
         return role;
     }
@@ -117,6 +125,8 @@ final class Roles implements Transitions {
         retries.attemptEnded(serving);
         if (role.isDeposedByPause()) {
             retries.yieldElection();
+        } else if (role.hasDeposedLeader()) {
+            retries.avoid(role.leader(), storage.epochs().current());
         }
         stopServing();
         look();

@@ -188,8 +188,7 @@ public final class ZabNode {
             return;
         }
         election.recordNotification(serverId, vote);
-        roles.outage().voteReceived(serverId, vote);
-        role().voteReceived(serverId, vote);
+        roles.voteReceived(serverId, vote);
         // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
         // the voter, in an endless loop.
         boolean mayRespond = vote.state() == PeerState.LOOKING && members.isVoter(members.self());

@@ -493,14 +493,19 @@ final class Cluster {
         long end = now + millis;
         while (now < end) {
             drain();
-            now += 10;
-            for (Server server : servers.values()) {
-                if (server.up && !server.paused) {
-                    server.node.tick(now);
-                }
-            }
+            advance(10);
         }
         drain();
+    }
+
+    /** Advances the time without delivering anything. */
+    void advance(long millis) {
+        now += millis;
+        for (Server server : servers.values()) {
+            if (server.up && !server.paused) {
+                server.node.tick(now);
+            }
+        }
     }
 
     Server leader() {

@@ -372,6 +372,26 @@ class SupervisionTest {
         assertEquals(2, throttled.servedEpoch);
     }
 
+    @Test
+    void aLeaderThatResumesAtAnyStepOfTheFailoverGetsNoFollowerBack() {
+        for (int pauseMillis = 580; pauseMillis < 760; pauseMillis += 10) {
+            for (int steps = 0; steps < 12; steps++) {
+                Cluster cluster = started(Cluster.threeVoters(), Map.of());
+                Cluster.Server leader = cluster.leader();
+                leader.paused = true;
+                cluster.run(pauseMillis);
+                cluster.advance(10);
+                for (int i = 0; i < steps; i++) {
+                    cluster.step();
+                }
+                leader.paused = false;
+                cluster.run(3000);
+                assertEquals(3, cluster.served());
+                assertEquals(elections(cluster).isEmpty(), cluster.leader().servedEpoch == 1, cluster.trace::toString);
+            }
+        }
+    }
+
     private static List<TransferOutcome> transfer(Cluster.Server server, long target) {
         List<TransferOutcome> outcomes = new ArrayList<>();
         server.node.transferLeadership(target, outcomes::add);

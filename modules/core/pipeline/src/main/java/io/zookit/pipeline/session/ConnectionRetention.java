@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps client connections across an election, which usually takes less time than a reconnect. Their requests stay
  * queued until the next role starts. If no leader is found in time, this server may be partitioned, so its clients
- * are disconnected and try another one. If the other members have no leader either, a client stays for a third of its
+ * are disconnected and try another one. If the other members have no leader either, a client stays for half of its
  * session timeout. That covers its lease, and still leaves it time to find a member that does serve.
  *
  * <p>Local sessions survive if each of their earlier requests has been applied or will never execute.
@@ -247,7 +247,7 @@ public final class ConnectionRetention implements TimedTask {
             return 0;
         }
         long localMillis = connection.hasLocalSession() ? (long) LOCAL_WAIT_FACTOR * options.leaderWaitMillis() : 0;
-        return Math.max(localMillis, outageShared ? session.timeoutMillis() / 3 : 0);
+        return Math.max(localMillis, outageShared ? session.timeoutMillis() / 2 : 0);
     }
 
     @Override

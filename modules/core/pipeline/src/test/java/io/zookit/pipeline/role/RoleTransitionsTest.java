@@ -367,11 +367,11 @@ class RoleTransitionsTest {
     }
 
     @Test
-    void aSharedOutageKeepsAClientForAThirdOfItsTimeout() {
+    void aSharedOutageKeepsAClientForHalfOfItsTimeout() {
         Client client = open();
         write(client, 0);
         ConnectionRetention brief = sharedOutage();
-        forward(brief, PipelineFixture.TIMEOUT_MILLIS / 3 - 1);
+        forward(brief, PipelineFixture.TIMEOUT_MILLIS / 2 - 1);
         assertTrue(brief.waitsForLeader(client.connection));
         assertEquals(1, client.connection.waitingCount());
         assertFalse(brief.waitsForLeader(new Client().connection));

@@ -40,6 +40,7 @@ final class LeaderMonitor {
 
     private long receivedMillis;
     private boolean suspects;
+    private boolean failed;
 
     /** When the latest suspicion ended. */
     private long suspectedMillis = Long.MIN_VALUE;
@@ -106,6 +107,10 @@ final class LeaderMonitor {
         }
     }
 
+    boolean hasLeaderFailed() {
+        return failed;
+    }
+
     boolean suspectsLeader() {
         return suspects;
     }
@@ -116,6 +121,7 @@ final class LeaderMonitor {
         if (suspects
                 && members.quorum()
                         .holds(id -> id == members.self() || lostMillis.getOrDefault(id, Long.MIN_VALUE) >= oldest)) {
+            failed = true;
             link.abandon("the leader, server " + leader + ", has been silent for "
                     + Math.max(silenceMillis(), timer.timeoutMillis())
                     + " ms, and a quorum has also lost contact with it");

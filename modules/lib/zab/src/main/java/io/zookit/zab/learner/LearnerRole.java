@@ -143,6 +143,11 @@ public final class LearnerRole extends ActiveRole {
         return handshake.epoch() > epoch;
     }
 
+    @Override
+    public boolean hasDeposedLeader() {
+        return monitor.hasLeaderFailed();
+    }
+
     // ---- time, votes and links
 
     @Override

@@ -97,6 +97,11 @@ public class ActiveRole {
         return false;
     }
 
+    /** Returns whether this learner is leaving because a quorum has lost contact with the leader. */
+    public boolean hasDeposedLeader() {
+        return false;
+    }
+
     /** Returns whether this server has been elected, or has been offered an epoch after the given one. */
     public boolean joinsEpochAfter(long epoch) {
         return state() == PeerState.LEADING;

@@ -20,6 +20,9 @@ public final class RetryPolicy {
 
     private long observerMasterAttempts;
     private long earliestElectionMillis = Long.MIN_VALUE;
+    private long avoidedLeader;
+    private long avoidedEpoch;
+    private long avoidEndMillis = Long.MIN_VALUE;
     private long yieldEndMillis = Long.MIN_VALUE;
 
     public RetryPolicy(ZabSettings settings, NodeClock clock, long seed) {
@@ -47,6 +50,17 @@ public final class RetryPolicy {
     public void yieldElection() {
         yieldEndMillis = clock.nowMillis() + settings.timing().heartbeat() / 2;
         earliestElectionMillis = yieldEndMillis;
+    }
+
+    /** Keeps this server from rejoining the epoch of a leader that has not noticed yet that it was given up. */
+    public void avoid(long leader, long epoch) {
+        avoidedLeader = leader;
+        avoidedEpoch = epoch;
+        avoidEndMillis = clock.nowMillis() + 2L * settings.timing().heartbeat();
+    }
+
+    public boolean avoids(long leader, long epoch) {
+        return leader == avoidedLeader && epoch == avoidedEpoch && clock.nowMillis() < avoidEndMillis;
     }
 
     public boolean isYielding() {
