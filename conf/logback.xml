@@ -17,7 +17,7 @@
   <!-- The oldest file is deleted. -->
   <property name="zookeeper.log.maxfilesize" value="${zookeeper.log.maxfilesize:-64MB}"/>
   <property name="zookeeper.log.maxbackupindex" value="${zookeeper.log.maxbackupindex:-10}"/>
-  <property name="pattern" value="%d{ISO8601} [%thread] %-5level %logger{0} - %msg%n"/>
+  <property name="pattern" value="%d{ISO8601} [myid:%X{myid}] - %-5p [%t:%C{1}@%L] - %m%n"/>
 
   <appender name="NONE" class="ch.qos.logback.core.helpers.NOPAppender"/>
 

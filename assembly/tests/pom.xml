@@ -155,7 +155,7 @@
                     <skipIfEmpty>true</skipIfEmpty>
                 </configuration>
             </plugin>
-            <!-- Older Apache ZooKeeper servers, for testing the Zookit client. Each runs with its own jars first on the class path. -->
+            <!-- Janino, and older Apache ZooKeeper servers. Each runs with its own jars first on the class path. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
@@ -174,6 +174,18 @@
                                     <version>3.4.14</version>
                                     <outputDirectory>${project.build.directory}/apache/3.4.14</outputDirectory>
                                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.codehaus.janino</groupId>
+                  <artifactId>janino</artifactId>
+                  <version>3.1.12</version>
+                  <outputDirectory>${project.build.directory}/janino</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.codehaus.janino</groupId>
+                  <artifactId>commons-compiler</artifactId>
+                  <version>3.1.12</version>
+                  <outputDirectory>${project.build.directory}/janino</outputDirectory>
+                </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper</artifactId>

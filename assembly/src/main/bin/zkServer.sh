@@ -38,13 +38,15 @@ if [ -n "${2:-}" ]; then
   esac
 fi
 
-# True when the process in the pid file lives and, where that can be seen, is a server: after a reboot another process may have its
+# True when the process in the pid file lives and, where that can be seen, is a Zookit or ZooKeeper server: after a reboot another process may have its
 # number. That of another user cannot be signalled, and lives all the same.
 server_lives() {
   local pid
   [ -f "$ZOOPIDFILE" ] && pid="$(cat "$ZOOPIDFILE")" && [ -n "$pid" ] && { kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; } || return 1
   if [ -r "/proc/$pid/cmdline" ]; then
-    tr '\0' ' ' < "/proc/$pid/cmdline" | grep -q 'io\.zookit\.'
+    tr '\0' ' ' < "/proc/$pid/cmdline" | grep -qE 'io\.zookit\.|org\.apache\.zookeeper\.server\.' ||
+      # Apache ZooKeeper may have been started through a wrapper class or an argument file.
+      [ -n "$(find "/proc/$pid/fd" -lname '*/version-2/log.*' 2> /dev/null)" ]
   fi
 }
 
@@ -137,10 +139,14 @@ find_jars() {
   local jar
   server_path=""
   logging_path="$ZOO_LOGGING_CLASSPATH"
+  # ZooKeeper has the configuration directory on its class path, so logback.xml may load resources from there.
+  if [ -r "$logback" ] && [[ "$(< "$logback") ${SERVER_JVMFLAGS} ${JVMFLAGS:-}" =~ resource[[:space:]]*=|logback\.configurationFile ]]; then
+    logging_path="${logging_path:+$logging_path:}$ZOOCFGDIR"
+  fi
   for jar in "$ZOOLIBDIR"/*.jar; do
     case "${jar##*/}" in
       jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
-      zookit-* | disruptor-* | logback-c* | slf4j-api-*) server_path="${server_path:+$server_path:}$jar" ;;
+      zookit-* | disruptor-* | logback-classic-[0-9]* | logback-core-[0-9]* | slf4j-api-*) server_path="${server_path:+$server_path:}$jar" ;;
       *) logging_path="${logging_path:+$logging_path:}$jar" ;;
     esac
   done
@@ -316,7 +322,14 @@ start() {
   build_java_command
   local output="$ZOO_LOG_DIR/${ZOO_LOG_FILE%.log}.out" pid port_taken=no
   client_port_answers && port_taken=yes
-  nohup "${java_command[@]}" "$ZOOCFG" > "$output" 2>&1 < /dev/null &
+  (
+    # A service manager expects one daemon, so the archive is built by a child of the server. Ignoring SIGCHLD keeps it from becoming a zombie.
+    if needs_class_archive; then
+      build_class_archive > /dev/null 2>&1 &
+      trap '' CHLD
+    fi
+    exec nohup "${java_command[@]}" "$ZOOCFG"
+  ) > "$output" 2>&1 < /dev/null &
   pid=$!
   if ! echo -n "$pid" > "$ZOOPIDFILE"; then
     kill "$pid"
@@ -325,7 +338,6 @@ start() {
   fi
   if stays_alive "$pid" "$port_taken"; then
     echo "STARTED"
-    shorten_later_starts
   else
     rm -f "$ZOOPIDFILE"
     echo "FAILED TO START"
@@ -334,16 +346,24 @@ start() {
   fi
 }
 
-# Makes an archive of classes in the background, at the lowest priority, when there is none for this path or when Java or a jar is newer. Where the
-# distribution cannot be written to, and with ZOO_CLASS_ARCHIVE=none, starts stay as they are.
-shorten_later_starts() {
+# Returns whether a class archive can be built, and is missing for this path or older than Java or a jar.
+needs_class_archive() {
   local archive="$ZOOKEEPER_PREFIX/classes.jsa" java
   if [ "${ZOO_CLASS_ARCHIVE:-}" = none ] || [ ! -w "$ZOOKEEPER_PREFIX" ]; then
-    return
+    return 1
   fi
   java="$(readlink -f "$JAVA" 2> /dev/null || echo "$JAVA")"
-  if ! is_class_archive_from_here || [ -n "$(find "$java" "$ZOOLIBDIR" -cnewer "$archive" 2> /dev/null | head -n 1)" ]; then
-    ZOOCFG="$(CDPATH= cd "$(dirname "$ZOOCFG")" && pwd)/${ZOOCFG##*/}" nohup nice -n 19 "$ZOOBINDIR/zkArchive.sh" --config "$ZOOCFGDIR" > /dev/null 2>&1 < /dev/null &
+  ! is_class_archive_from_here || [ -n "$(find "$java" "$ZOOLIBDIR" -cnewer "$archive" 2> /dev/null | head -n 1)" ]
+}
+
+# Waits until the start has succeeded, and then builds the archive at the lowest priority.
+build_class_archive() {
+  trap '' HUP
+  while [ -e "$ZOOPIDFILE.start" ] && kill -0 $$; do
+    sleep 0.2
+  done
+  if server_lives; then
+    ZOOCFG="$(CDPATH= cd "$(dirname "$ZOOCFG")" && pwd)/${ZOOCFG##*/}" exec nice -n 19 "$ZOOBINDIR/zkArchive.sh" --config "$ZOOCFGDIR"
   fi
 }
 

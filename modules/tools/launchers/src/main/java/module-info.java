@@ -9,6 +9,7 @@ module io.zookit.launchers {
     requires static io.zookit.shell;
     requires io.zookit.status;
     requires static org.jspecify;
+    requires org.slf4j;
 
     provides ch.qos.logback.classic.spi.Configurator with
             io.zookit.launchers.ShippedLogging;

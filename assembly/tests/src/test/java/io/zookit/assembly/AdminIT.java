@@ -117,9 +117,11 @@ class AdminIT {
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String output = server.process().text();
-            assertTrue(output.contains("WARN  AdminServer - Cannot serve admin commands"), output);
+            assertTrue(
+                    output.lines().anyMatch(line -> line.matches(".* WARN .* - Cannot serve admin commands.*")),
+                    output);
             taken.close();
-            server.process().awaitLine("AdminServer - Serving admin commands on");
+            server.process().awaitLine(" - Serving admin commands on");
             assertEquals(
                     200, HttpPage.get(taken.getLocalPort(), "/commands/ruok").status());
         } finally {

@@ -49,6 +49,11 @@ class ClassArchiveIT {
         Path options = Files.writeString(directory.resolve("java.env"), "JVMFLAGS='-Xms128m -Xmx128m'\n");
         assertDone(kit, Map.of(), "start");
         try {
+            // A second daemon would keep a service manager from finding the main process.
+            ProcessHandle server = ProcessHandle.of(
+                            Long.parseLong(Files.readString(directory.resolve("data/zookeeper_server.pid"))))
+                    .orElseThrow();
+            assertTrue(server.children().findAny().isPresent() || Files.exists(archive));
             Waiting.until(
                     () -> Files.exists(archive) && !Files.exists(directory.resolve("kit/classes.jsa.busy")),
                     () -> archive + " is there, and the process that makes it has ended");

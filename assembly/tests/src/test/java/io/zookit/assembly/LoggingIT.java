@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
@@ -15,6 +16,8 @@ import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log as people configure it who come from Apache ZooKeeper. */
 class LoggingIT {
@@ -138,6 +141,79 @@ class LoggingIT {
             assertEquals(0, printed.exitCode());
             assertTrue(printed.text().contains(logback + ":2 has no effect"), printed.text());
             assertFalse(printed.text().contains("log4j.properties"), printed.text());
+        }
+    }
+
+    private Running startFromClassPath(String more) {
+        Path file = Server.writeConfiguration(directory, Server.freePort());
+        return Running.start(
+                directory,
+                Map.of(),
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        directory + ":" + DISTRIBUTION.lib() + "/*:" + more,
+                        "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+                        file.toString()));
+    }
+
+    @Test
+    void conditionsResourcesAndEncodersWorkHoweverTheServerIsStarted() throws Exception {
+        String jars = jarWithEncoder() + ":" + Path.of("target/janino").toAbsolutePath() + "/*";
+        Files.writeString(directory.resolve("log.properties"), "target=Console");
+        String text = """
+        <configuration scan="true" scanPeriod="100 milliseconds">
+          <property resource="log.properties"/>
+          <if condition='property("target").equalsIgnoreCase("console")'><then>
+            <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender"><encoder class="%s"/></appender>
+            <root level="INFO"><appender-ref ref="OUT"/></root>
+          </then></if>
+        </configuration>
+        """;
+        Files.writeString(directory.resolve("logback.xml"), text.formatted(OWN_ENCODER));
+        try (Running server = startFromClassPath(jars)) {
+            server.awaitLine("^\\[\\[.*ready: .*]]$");
+        }
+        try (Running server = start(DISTRIBUTION, Server.freePort(), Map.of("CLASSPATH", jars), "start-foreground")) {
+            server.awaitLine("^\\[\\[.*ready: .*]]$");
+            Files.move(
+                    Files.writeString(directory.resolve("next.xml"), text.formatted("no.Such")),
+                    directory.resolve("logback.xml"),
+                    StandardCopyOption.ATOMIC_MOVE);
+            server.awaitLine(" ERROR .*no.Such.*Logging to the console instead");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<root",
+                "<if condition='true'><then><root/></then></if>",
+                "<root><appender-ref ref='MISSING'/></root>"
+            })
+    void brokenConfigurationFallsBackToTheConsole(String content) throws Exception {
+        Files.writeString(directory.resolve("logback.xml"), "<configuration>" + content + "</configuration>");
+        try (Running server = start(DISTRIBUTION, Server.freePort(), Map.of(), "start-foreground")) {
+            server.awaitLine(" INFO .* ready: ");
+            assertTrue(server.text().contains("Logging to the console instead"), server::text);
+        }
+    }
+
+    @Test
+    void everyThreadOfAMemberLogsInTheLayoutOfZooKeeper() throws Exception {
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory, 1).with("standaloneEnabled=false").startAll()) {
+            Member member = ensemble.member(1);
+            member.process().awaitLine("binding to port .*:" + member.clientPort());
+            member.end();
+            assertEquals(
+                    List.of(),
+                    member.text()
+                            .lines()
+                            .filter(line -> line.matches("\\d{4}-.*")
+                                    && !line.matches("\\S+ \\S+ \\[myid:1] - [A-Z]+ +\\[.+:.+@\\d+] - .*"))
+                            .toList());
         }
     }
 }

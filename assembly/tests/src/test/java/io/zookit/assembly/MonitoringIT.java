@@ -91,7 +91,9 @@ class MonitoringIT {
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String output = server.process().text();
-            assertTrue(output.contains("WARN  PrometheusExporter - Cannot serve metrics for Prometheus"), output);
+            assertTrue(
+                    output.lines().anyMatch(line -> line.matches(".* WARN .* - Cannot serve metrics for Prometheus.*")),
+                    output);
         }
     }
 

@@ -66,8 +66,9 @@ class SecurePortNoiseIT {
                 Arrays.copyOf(hello, hello.length / 2),
                 hello,
                 old);
-        String[] lines = Arrays.copyOf(Keys.linesFor(keys.secret("server", keys.issue("server"))), 3);
+        String[] lines = Arrays.copyOf(Keys.linesFor(keys.secret("server", keys.issue("server"))), 4);
         lines[2] = "maxClientCnxns=0";
+        lines[3] = "ssl.enabledProtocols=TLSv1.3";
         try (Server server = Server.startForTls(
                         distribution, directory.resolve("server"), Map.of("SERVER_JVMFLAGS", HEAP), lines);
                 Client client = Client.begin(server.connectString(), keys.client(keys.issue("client")));

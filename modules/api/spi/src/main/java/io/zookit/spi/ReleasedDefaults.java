@@ -95,8 +95,7 @@ interface ReleasedDefaults {
             case "security.auth_to_local" -> "DEFAULT";
             case "snapshot.compression.method" -> "none";
             case "ssl.authProvider" -> "x509";
-            case "ssl.protocol" -> "TLSv1.3";
-            case "ssl.quorum.protocol" -> "TLSv1.3,TLSv1.2";
+            case "ssl.protocol", "ssl.quorum.protocol" -> "TLSv1.3,TLSv1.2";
             case "ssl.x509.clientCertIdType" -> "SDN";
             case "tickTime" -> "3000";
             default -> null;

@@ -195,7 +195,7 @@ final class SecurityKeys {
             tls(
                     "protocol",
                     TEXT,
-                    "TLSv1.3",
+                    "TLSv1.3,TLSv1.2",
                     "The accepted TLS versions, separated by commas, if enabledProtocols is not set."),
             tls("hostnameVerification", SWITCH, true, "With false, disables ssl.clientHostnameVerification too."),
             tls(

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -192,5 +194,30 @@ final class DataDirectories {
                     config.dataDir(),
                     unwritable.toString());
         }
+    }
+
+    /** Returns a warning for each {@code version-2} directory that still has data although another storage is in use. */
+    static List<String> outdatedApacheData(Config config) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            String storage = StorageComparison.storage(config);
+            List<Path> own =
+                    StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(storage);
+            for (Path directory : new LinkedHashSet<>(List.of(config.dataDir(), config.dataLogDir()))) {
+                Path folder = directory.resolve(APACHE_DATA);
+                if (!own.isEmpty()
+                        && !own.contains(folder)
+                        && Files.isDirectory(folder)
+                        && !new StoredData(folder, 0).files().isEmpty()) {
+                    warnings.add(
+                            folder + " is no longer updated, because the storage is " + storage
+                                    + ". A backup job that copies it saves outdated data."
+                                    + " Switch such jobs to bin/zkTool.sh backup, and move the directory away; a rollback does not need it");
+                }
+            }
+        } catch (IOException unreadable) {
+            warnings.add("Cannot check for an outdated " + APACHE_DATA + " directory: " + unreadable);
+        }
+        return warnings;
     }
 }

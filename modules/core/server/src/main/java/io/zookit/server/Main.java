@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.Mode;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
@@ -94,6 +95,10 @@ public final class Main {
         Map<String, String> properties = Config.processProperties();
         BackgroundTask logging = BackgroundTask.run(new NamedThreads("start", "log"), LoggerFactory::getILoggerFactory);
         Config config = Config.read(invocation.arguments(), properties);
+        // The launcher's logging shows this as %X{myid}.
+        System.setProperty(
+                "zookit.myid",
+                config.mode() == Mode.QUORUM ? config.text("config.serverId").orElse("") : "");
         PluginSource plugins = PluginSource.read(pluginSource(invocation, properties));
         DnsCacheTtl.lookUp();
         // Initialize the JVM's random source now, in parallel with logging setup, rather than on first use.

@@ -3,6 +3,7 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.RateLine;
+import io.zookit.kernel.StorageComparison;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
@@ -118,6 +119,9 @@ final class PipelineSettings {
         SnapshotPolicy policy = config.entry("snapCount").isPresent()
                 ? SnapshotPolicy.byTransactions(config.snapCount())
                 : SnapshotPolicy.byGrowth(config.snapCount());
+        if (StorageComparison.storage(config).equals("files")) {
+            policy = SnapshotPolicy.ofZooKeeper(config.snapCount());
+        }
         return policy.withLogLimit(config.number("snapSizeLimitInKb") * 1024);
     }
 

@@ -47,6 +47,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
                 attempt(errors, () -> validateData(config, plugins));
+                DataDirectories.outdatedApacheData(config).forEach(text -> errors.add(Problem.warning(text + ".")));
                 attempt(errors, () -> ServerIdentity.of(config));
                 attempt(errors, () -> SessionSecret.configured(config));
             }

@@ -157,6 +157,7 @@ public final class ZookitServer implements AutoCloseable {
         DataRepair repair = openData(config, source, surroundings, plugins);
         Storage storage = repair.storage();
         LOG.info("Using the data in {}", storage.location());
+        DataDirectories.outdatedApacheData(config).forEach(LOG::warn);
 
         ServerIdentity identity = ServerIdentity.of(config);
         InProcessTransport transport = new InProcessTransport(sockets);
@@ -200,6 +201,9 @@ public final class ZookitServer implements AutoCloseable {
         audit.serverStarted();
         running.push(audit::serverStops);
         LOG.info(ExposureSummary.text(config, clientAddress()));
+        Stream.concat(Stream.of(clientAddress()), secureClientAddress().stream())
+                .distinct()
+                .forEach(ZookitServer::logBinding);
         LOG.info("ready: {}, clients {}", plugins.consensus().mode(), addressesText());
     }
 
@@ -235,6 +239,12 @@ public final class ZookitServer implements AutoCloseable {
         } catch (TransportException refused) {
             LOG.debug("Cannot initialize the transport; the error is reported when the transport starts", refused);
         }
+    }
+
+    /** Logs the message of Apache ZooKeeper that container tests wait for. */
+    private static void logBinding(InetSocketAddress address) {
+        boolean wildcard = !address.isUnresolved() && address.getAddress().isAnyLocalAddress();
+        LOG.info("binding to port {}", wildcard ? "0.0.0.0/0.0.0.0:" + address.getPort() : address);
     }
 
     private String addressesText() {

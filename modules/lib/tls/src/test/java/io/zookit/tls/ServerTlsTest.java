@@ -164,12 +164,18 @@ class ServerTlsTest {
 
     @Test
     void versionsAndSuitesAreThoseThatAreNamed() throws Exception {
-        assertEquals(List.of("TLSv1.3"), List.of(open().engine(PEER).getEnabledProtocols()));
+        assertEquals(List.of("TLSv1.3", "TLSv1.2"), List.of(open().engine(PEER).getEnabledProtocols()));
         SSLEngine older = open("enabledProtocols", "TLSv1.3, TLSv1.2").engine(PEER);
         assertEquals(List.of("TLSv1.3", "TLSv1.2"), List.of(older.getEnabledProtocols()));
         SSLEngine client = Handshake.client(authority, KeyFiles.issued("client", authority));
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
-        SSLException failure = assertThrows(SSLException.class, () -> Handshake.run(client, open().engine(PEER)));
+        SSLEngine accepted = Handshake.client(authority, KeyFiles.issued("client", authority));
+        accepted.setEnabledProtocols(new String[] {"TLSv1.2"});
+        Handshake.run(accepted, open().engine(PEER));
+        assertTrue(accepted.getSession().getCipherSuite().matches("TLS_ECDHE_.*_GCM_.*"));
+        SSLException failure = assertThrows(
+                SSLException.class,
+                () -> Handshake.run(client, open("enabledProtocols", "TLSv1.3").engine(PEER)));
         assertTrue(
                 HandshakeFailure.reason(failure).contains("set ssl.enabledProtocols=TLSv1.3,TLSv1.2"),
                 failure.toString());
@@ -177,7 +183,8 @@ class ServerTlsTest {
         assertThrows(SettingException.class, () -> open("protocol", "TLSv9"));
         assertThrows(SettingException.class, () -> open("ciphersuites", "TLS_NONE"));
         SettingException never = assertThrows(
-                SettingException.class, () -> open("ciphersuites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"));
+                SettingException.class,
+                () -> open("enabledProtocols", "TLSv1.3", "ciphersuites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"));
         assertTrue(String.valueOf(never.getMessage()).contains("no client could connect"), never.getMessage());
         assertThrows(SettingException.class, () -> open("context.supplier.class", "com.example.Supplier"));
     }

@@ -120,6 +120,14 @@ final class Conversion {
             out.println("a server with plugin.storage=" + origin.storage()
                     + " will not start on the converted source data");
         }
+        if (origin.storage().equals(StoredFile.APACHE_STORAGE)
+                && !target.storage().equals(origin.storage())) {
+            origin.paths()
+                    .forEach(folder -> out.println("WARNING: " + folder
+                            + " will no longer be updated, so backup jobs that copy it will save outdated data."
+                            + " Switch them to zkTool.sh backup. Once the server runs, make forgotten jobs fail: mv \""
+                            + folder + "\" \"" + folder + ".converted\""));
+        }
         if (target.storage().contains("+") && !origin.storage().contains("+")) {
             out.println("note: the source is not encoded. When you no longer need it, delete " + origin.paths()
                     + " and " + origin.config().dataDir().resolve(IndexDirectory.NAME));

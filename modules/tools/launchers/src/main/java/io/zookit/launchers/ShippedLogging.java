@@ -14,6 +14,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.status.ErrorStatus;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
 import io.zookit.config.Config;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Configures Logback in code if {@code conf/logback.xml} is unmodified, because parsing that file takes an eighth of
- * the startup time. If the file was changed, or one of its rarely used properties is set, Logback reads it as usual.
+ * the startup time. If the file was changed, or one of its rarely used properties is set, {@link CustomLogging} reads it.
  */
 @ConfiguratorRank(ShippedLogging.RANK)
 public final class ShippedLogging extends ContextAwareBase implements Configurator {
@@ -62,26 +63,47 @@ public final class ShippedLogging extends ContextAwareBase implements Configurat
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
+        context.setMDCAdapter(new ServerIdContext(context.getMDCAdapter(), Config::processProperties));
+        // Logback warns about the replaced adapter.
+        context.getStatusManager().clear();
+        if (isUnmodified()) {
+            applyShipped(context);
+        } else if (!new CustomLogging().apply(context)) {
+            if (properties.containsKey(FILE)) {
+                context.getStatusManager().add(new ErrorStatus("The file does not exist", this));
+            }
+            applyShipped(context);
+        }
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** Returns whether the file and its properties are those that this class reproduces. */
+    boolean isUnmodified() {
         String console = properties.getOrDefault(CONSOLE, CONSOLE_APPENDER);
         String rolling = properties.getOrDefault(ROLLING, NONE);
         boolean usual = Stream.of(NONE, CONSOLE_APPENDER).anyMatch(console::equals)
                 && Stream.of(NONE, FILE_APPENDER).anyMatch(rolling::equals)
                 && Stream.of("console.threshold", "log.threshold", "log.maxfilesize", "log.maxbackupindex")
                         .noneMatch(name -> properties.containsKey("zookeeper." + name));
-        if (!usual || !isAsShipped(properties.get(FILE))) {
-            return ExecutionStatus.INVOKE_NEXT_IF_ANY;
-        }
+        return usual && isAsShipped(properties.get(FILE));
+    }
+
+    private void applyShipped(LoggerContext context) {
         context.getStatusManager().add(new NopStatusListener());
         context.getLogger("io.netty").setLevel(Level.INFO);
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(properties.getOrDefault(LEVEL, "INFO")));
-        if (console.equals(CONSOLE_APPENDER)) {
-            root.addAppender(started(new ConsoleAppender<>(), CONSOLE_APPENDER, context));
+        if (!NONE.equals(properties.get(CONSOLE))) {
+            root.addAppender(console(context));
         }
-        if (rolling.equals(FILE_APPENDER)) {
+        if (FILE_APPENDER.equals(properties.get(ROLLING))) {
             root.addAppender(file(context));
         }
-        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+        ConsoleFallback.check(context, properties.getOrDefault(FILE, "logback.xml"));
+    }
+
+    static Appender<ILoggingEvent> console(LoggerContext context) {
+        return started(new ConsoleAppender<>(), CONSOLE_APPENDER, context);
     }
 
     private static boolean isAsShipped(@Nullable String file) {

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,14 +35,8 @@ class ShippedLoggingTest {
     @TempDir
     private Path directory;
 
-    private final LoggerContext context = new LoggerContext();
     private final Exception cause = new IOException("the disk is full");
     private final Exception failure = new IllegalStateException("the log failed", cause);
-
-    @AfterEach
-    void stop() {
-        context.stop();
-    }
 
     private Map<String, String> properties(Path file) {
         return new HashMap<>(
@@ -112,6 +105,11 @@ class ShippedLoggingTest {
                 new LoggingEvent("caller", context.getLogger(logger), level, "port {}", thrown, new Object[] {2181});
         event.setTimeStamp(1_700_000_000_123L);
         event.setThreadName("main");
+        event.setMDCPropertyMap(thrown == null ? Map.of("myid", "3") : Map.of());
+        event.setCallerData(
+                level.equals(Level.WARN)
+                        ? new StackTraceElement[0]
+                        : new StackTraceElement[] {new StackTraceElement(logger, "run", null, 7)});
         return event;
     }
 
@@ -135,9 +133,6 @@ class ShippedLoggingTest {
     }
 
     private void assertLeft(Map<String, String> properties) {
-        assertEquals(ExecutionStatus.INVOKE_NEXT_IF_ANY, new ShippedLogging(properties).configure(context));
-        assertFalse(context.getLogger(Logger.ROOT_LOGGER_NAME)
-                .iteratorForAppenders()
-                .hasNext());
+        assertFalse(new ShippedLogging(properties).isUnmodified());
     }
 }

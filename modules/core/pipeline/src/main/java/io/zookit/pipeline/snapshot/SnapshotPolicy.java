@@ -10,8 +10,10 @@ package io.zookit.pipeline.snapshot;
  * @param logBytes the minimum number of bytes logged since the last snapshot
  * @param outgrowsData whether the log must also reach twice the size of the data, or {@link #LOG_BYTES_MAX}
  * @param logBytesLimit the number of logged bytes at which a snapshot is due regardless of the other conditions
+ * @param afterReplay whether a snapshot is also due after the log was replayed
  */
-public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsData, long logBytesLimit) {
+public record SnapshotPolicy(
+        int transactions, long logBytes, boolean outgrowsData, long logBytesLimit, boolean afterReplay) {
     /** The log size at which the log is considered to have outgrown data of any size. */
     public static final long LOG_BYTES_MAX = 4L << 30;
 
@@ -20,6 +22,19 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
 
     private static final long LOG_BYTES_MIN = 256L << 20;
     private static final long OBSOLETE_BYTES_MIN = 1L << 20;
+
+    /** Creates a policy that takes no snapshot after a replay. */
+    public SnapshotPolicy(int transactions, long logBytes, boolean outgrowsData, long logBytesLimit) {
+        this(transactions, logBytes, outgrowsData, logBytesLimit, false);
+    }
+
+    /**
+     * Returns the policy of Apache ZooKeeper. A restart begins a new log file, and scripts that keep or copy only the newest
+     * files rely on a snapshot for each one.
+     */
+    public static SnapshotPolicy ofZooKeeper(int transactions) {
+        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE, true);
+    }
 
     /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */
     public static SnapshotPolicy byTransactions(int transactions) {
@@ -33,7 +48,8 @@ public record SnapshotPolicy(int transactions, long logBytes, boolean outgrowsDa
 
     /** Returns a copy of this policy with a limit on the log size between snapshots; 0 or less means no limit. */
     public SnapshotPolicy withLogLimit(long bytes) {
-        return new SnapshotPolicy(transactions, logBytes, outgrowsData, bytes > 0 ? bytes : Long.MAX_VALUE);
+        return new SnapshotPolicy(
+                transactions, logBytes, outgrowsData, bytes > 0 ? bytes : Long.MAX_VALUE, afterReplay);
     }
 
     /**

@@ -117,6 +117,9 @@ public final class Snapshots implements AutoCloseable {
     /** Whether the requested snapshot is followed by a purge even if automatic purging is disabled. */
     private boolean reclaiming;
 
+    /** Whether transactions were replayed, and no snapshot has started since. */
+    private boolean hasReplayed;
+
     private boolean warnedOfRoom;
     private boolean suspended;
     private volatile @Nullable SnapshotWriteJob writeJob;
@@ -178,6 +181,7 @@ public final class Snapshots implements AutoCloseable {
         this.purger = new Purger(storage, options.retention(), clock, statistics);
         this.transactionsWanted = drawNext();
         this.budget = recoveredBudget();
+        this.hasReplayed = logGrowth.transactions() > 0;
     }
 
     /**
@@ -330,6 +334,7 @@ public final class Snapshots implements AutoCloseable {
         transactionsBefore = logGrowth.transactions() - replayed;
         bytesBefore = logGrowth.bytes() - replayedBytes;
         changesBefore = 0;
+        hasReplayed = replayed > 0;
         recoveredZxid = state.tree().lastZxid();
         budget = recoveredBudget();
     }
@@ -417,6 +422,7 @@ public final class Snapshots implements AutoCloseable {
         long transactions = logGrowth.transactions() - transactionsBefore;
         SnapshotPolicy policy = options.policy();
         return policy.isDue(transactionsWanted, transactions, logGrowth.bytes() - bytesBefore, dataBytes())
+                || (hasReplayed && policy.afterReplay() && hasRoomForEarlySnapshot())
                 || (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && hasRoomForEarlySnapshot());
     }
 
@@ -498,6 +504,7 @@ public final class Snapshots implements AutoCloseable {
         snapshotBytes = dataBytes();
         bytesToCapture = snapshotBytes;
         budget = new ReplayBudget(state.tree().nodeCount(), snapshotBytes);
+        hasReplayed = false;
         awaited = wantedZxid != NOT_WANTED;
         wantedZxid = NOT_WANTED;
         reclaiming = false;
