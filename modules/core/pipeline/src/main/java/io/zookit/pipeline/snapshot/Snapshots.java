@@ -504,11 +504,14 @@ public final class Snapshots implements AutoCloseable {
         snapshotBytes = dataBytes();
         bytesToCapture = snapshotBytes;
         budget = new ReplayBudget(state.tree().nodeCount(), snapshotBytes);
-        hasReplayed = false;
         awaited = wantedZxid != NOT_WANTED;
         wantedZxid = NOT_WANTED;
         reclaiming = false;
-        rollLog.run();
+        // The restart has already begun a log file for this snapshot.
+        if (!hasReplayed || !options.policy().afterReplay()) {
+            rollLog.run();
+        }
+        hasReplayed = false;
         beginWalk(started);
     }
 
