@@ -25,6 +25,8 @@
         <!-- How often ensemble members are killed or paused, and how often the network is partitioned. -->
         <zookit.ensembleKills>20</zookit.ensembleKills>
         <zookit.partitions>5</zookit.partitions>
+        <!-- The versions of Apache ZooKeeper with which the shadow and the migration are tested. -->
+        <zookit.apacheVersions>3.9</zookit.apacheVersions>
         <!-- The number of random schedules that the fault suite runs besides its fixed ones. -->
         <zookit.faults.freshSeeds>0</zookit.faults.freshSeeds>
     </properties>
@@ -174,18 +176,18 @@
                                     <version>3.4.14</version>
                                     <outputDirectory>${project.build.directory}/apache/3.4.14</outputDirectory>
                                 </artifactItem>
-                <artifactItem>
-                  <groupId>org.codehaus.janino</groupId>
-                  <artifactId>janino</artifactId>
-                  <version>3.1.12</version>
-                  <outputDirectory>${project.build.directory}/janino</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.codehaus.janino</groupId>
-                  <artifactId>commons-compiler</artifactId>
-                  <version>3.1.12</version>
-                  <outputDirectory>${project.build.directory}/janino</outputDirectory>
-                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.codehaus.janino</groupId>
+                                    <artifactId>janino</artifactId>
+                                    <version>3.1.12</version>
+                                    <outputDirectory>${project.build.directory}/janino</outputDirectory>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.codehaus.janino</groupId>
+                                    <artifactId>commons-compiler</artifactId>
+                                    <version>3.1.12</version>
+                                    <outputDirectory>${project.build.directory}/janino</outputDirectory>
+                                </artifactItem>
                                 <artifactItem>
                                     <groupId>org.apache.zookeeper</groupId>
                                     <artifactId>zookeeper</artifactId>
@@ -261,6 +263,7 @@
                         <zookit.mode>offline=${settings.offline}</zookit.mode>
                         <zookit.ensembleKills>${zookit.ensembleKills}</zookit.ensembleKills>
                         <zookit.partitions>${zookit.partitions}</zookit.partitions>
+                        <zookit.apacheVersions>${zookit.apacheVersions}</zookit.apacheVersions>
                         <zookit.faults.freshSeeds>${zookit.faults.freshSeeds}</zookit.faults.freshSeeds>
                         <!-- Long runs create child lists that exceed the default buffer limit of Apache's client. -->
                         <jute.maxbuffer>16777216</jute.maxbuffer>
@@ -350,6 +353,7 @@
                 <zookit.moving.znodes>200000</zookit.moving.znodes>
                 <zookit.ensembleKills>200</zookit.ensembleKills>
                 <zookit.partitions>50</zookit.partitions>
+                <zookit.apacheVersions>3.6.4,3.7.2,3.8.6,3.9</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
             </properties>
         </profile>

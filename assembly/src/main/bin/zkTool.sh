@@ -33,6 +33,7 @@ fi
 secure_modules=()
 case "$1" in
   backup | restore | recover | undelete | top | status | move-leader | drain | member | reload | resync | purge) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
+  shadow) [ "${2:-}" != init ] || secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
 esac
 # check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.
 server_properties=()

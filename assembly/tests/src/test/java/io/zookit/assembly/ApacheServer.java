@@ -46,10 +46,21 @@ final class ApacheServer implements AutoCloseable {
 
     /** A server of an older version, whose jars the build has put below {@code target/apache}. */
     static ApacheServer startVersion(String version, Path directory) {
-        String jars = Distribution.list(Path.of("target/apache", version)).stream()
-                .map(jar -> jar.toAbsolutePath() + File.pathSeparator)
-                .collect(Collectors.joining());
-        return start(directory, List.of("-Dzookeeper.jmx.log4j.disable=true"), jars);
+        return start(directory, List.of("-Dzookeeper.jmx.log4j.disable=true"), jars(version));
+    }
+
+    /** Returns the class path prefix for a version. Version 3.9 is on the class path of the tests. */
+    static String jars(String version) {
+        return version.equals("3.9")
+                ? ""
+                : Distribution.list(Path.of("target/apache", version)).stream()
+                        .map(jar -> jar.toAbsolutePath() + File.pathSeparator)
+                        .collect(Collectors.joining());
+    }
+
+    /** Returns the versions with which a migration is tested. The soak profile adds older ones. */
+    static List<String> versions() {
+        return List.of(System.getProperty("zookit.apacheVersions", "3.9").split(","));
     }
 
     private static ApacheServer start(Path directory, List<String> options, String classPath, String... configuration) {

@@ -79,6 +79,12 @@ final class Ensemble implements AutoCloseable {
         return this;
     }
 
+    /** Selects the version of the Apache ZooKeeper members. */
+    Ensemble ofVersion(String version) {
+        members.forEach(member -> member.apacheVersion(version));
+        return this;
+    }
+
     /** A member without a vote. */
     Ensemble observer(int id) {
         observers.add(id);

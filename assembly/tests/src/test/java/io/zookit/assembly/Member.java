@@ -34,6 +34,7 @@ final class Member implements AutoCloseable {
     private Distribution distribution;
     private Map<String, String> environment = Map.of();
     private boolean apacheLogs;
+    private String apacheJars = "";
     private boolean paused;
     private boolean stopped;
     private Running running;
@@ -117,6 +118,11 @@ final class Member implements AutoCloseable {
         distribution = other;
     }
 
+    /** Selects the version of the next Apache ZooKeeper process; see {@link ApacheServer#jars}. */
+    void apacheVersion(String version) {
+        apacheJars = ApacheServer.jars(version);
+    }
+
     /** Makes an Apache ZooKeeper process write a log, which it otherwise omits to save time. */
     void enableApacheLog() {
         apacheLogs = true;
@@ -165,13 +171,16 @@ final class Member implements AutoCloseable {
     }
 
     private Running apache(Path file) {
-        List<String> all = new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC"));
+        List<String> all =
+                new ArrayList<>(List.of("-Xmx256m", "-XX:+UseSerialGC", "-Dzookeeper.jmx.log4j.disable=true"));
         if (apacheLogs) {
             all.addAll(ApacheServer.logOptions("io/zookit/assembly/apache-logback.xml"));
         }
         all.addAll(options);
         return Running.start(
-                directory, environment, ApacheServer.command(all, apacheLogs ? ApacheServer.logbackJars() : "", file));
+                directory,
+                environment,
+                ApacheServer.command(all, apacheJars + (apacheLogs ? ApacheServer.logbackJars() : ""), file));
     }
 
     /** What it says it is: {@code leader}, {@code follower}, {@code observer}; empty when it does not serve. */

@@ -13,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An ensemble changes from Apache's servers to ours and back, one member after the other, while clients write. Each member goes another
@@ -28,9 +30,11 @@ class MigrationIT {
 
     private final Map<Integer, String> storages = new HashMap<>();
 
-    @Test
-    void rollingRestartMigratesFromApacheAndBack() throws Exception {
+    @ParameterizedTest
+    @MethodSource("io.zookit.assembly.ApacheServer#versions")
+    void rollingRestartMigratesFromApacheAndBack(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)
+                        .ofVersion(version)
                         .with("snapCount=1000")
                         .startAll()
                         .filled("/everything", 200);

@@ -4,6 +4,7 @@ import io.zookit.config.Ensemble.Member;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ final class ConfigChecks {
         checks.checkAuditLogger();
         checks.checkRates();
         checks.checkEnsemble();
+        checks.checkShadow();
     }
 
     /** Warns about text values that look like a syntax mistake. They are still used as written. */
@@ -304,7 +306,7 @@ final class ConfigChecks {
      */
     private void checkTtlIds(Ensemble ensemble) {
         for (Member member : ensemble.members().values()) {
-            if (config.extendedTypesEnabled() && member.id() > TTL_SERVER_ID_MAX) {
+            if (config.extendedTypesEnabled() && member.id() > TTL_SERVER_ID_MAX && !isShadow(member)) {
                 problems.add(Problem.error(
                         member.entry(),
                         "with extendedTypesEnabled=true a server id must be at most " + TTL_SERVER_ID_MAX
@@ -316,6 +318,26 @@ final class ConfigChecks {
     private void checkLimit(String key, int ticks, int usual) {
         if (ticks == 0) {
             problems.add(Problem.error(key + " is not set, and an ensemble needs it. Set " + key + "=" + usual + "."));
+        }
+    }
+
+    private boolean isShadow(Member member) {
+        return config.flag("shadow.enabled") && config.serverId().orElse(member.id()) == member.id();
+    }
+
+    /** A shadow has no election port, and only the server with the higher id keeps a connection that it has opened. */
+    private void checkShadow() {
+        ConfigEntry entry = written("shadow.enabled");
+        if (entry == null || !config.flag(entry.key())) {
+            return;
+        }
+        boolean valid = config.ensemble().members().values().stream()
+                .max(Comparator.comparingLong(Member::id))
+                .filter(last -> last.role() == Ensemble.Role.OBSERVER && isShadow(last))
+                .isPresent();
+        if (!valid) {
+            problems.add(Problem.error(
+                    entry, "a shadow needs an observer line with the highest id. Create the file with zkShadow.sh."));
         }
     }
 }

@@ -125,6 +125,11 @@ final class EnsembleKeys {
                     .without(MEMBERS_DO_WITHOUT),
             prefixed("leaderServes", words(SwitchWords.OFF_BY_NO), "yes", "Lets the leader accept client sessions."),
             file(
+                    "shadow.enabled",
+                    STRICT_SWITCH,
+                    false,
+                    "Makes this server a shadow: an observer that the ensemble does not list, that never votes, and that forwards nothing. zkShadow.sh sets it."),
+            file(
                     "session.electionHoldMillis",
                     MILLIS,
                     -1,

@@ -31,6 +31,7 @@ public record Key(
             "session.",
             "history.",
             "repair.",
+            "shadow.",
             "gateway.",
             "admin.hostNames",
             "auth.timeoutMillis");

@@ -24,6 +24,7 @@ public final class KeyCatalogue {
             "storage.",
             "auth.",
             "session.",
+            "shadow.",
             "metrics.",
             "management.",
             "protocol.",

@@ -44,7 +44,7 @@ final class StorageKeys {
                     100_000,
                     "The maximum number of transactions between snapshots; at least 2. If it is not set, a"
                             + " snapshot also waits until the log has grown by 256 MB and by twice the size of the data,"
-                            + " or until its replay would take too long."),
+                            + " or until its replay would take too long. The storage files does not wait."),
             prefixed(
                     "snapSizeLimitInKb",
                     number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),

@@ -24,6 +24,7 @@ import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.DigestComparison;
 import io.zookit.pipeline.snapshot.Recovery;
 import io.zookit.pipeline.snapshot.SnapshotPreloader;
 import io.zookit.pipeline.state.ServerContext;
@@ -200,6 +201,17 @@ public final class Pipeline implements AutoCloseable {
     /** Returns whether the server can trust its data. Thread-safe. */
     public DataState dataState() {
         return parts.repair().state().whileServing(role() != Role.LOOKING);
+    }
+
+    /**
+     * Returns the results of comparing digests with the leader, or empty unless this server is synchronized.
+     *
+     * @throws ServerBusyException if the state thread does not respond in time
+     */
+    public Optional<DigestComparison.Totals> digestTotals() {
+        return inspection.callOnStateThread(() -> role() == Role.LOOKING
+                ? Optional.empty()
+                : Optional.of(stages.apply.digests().comparison().totals()));
     }
 
     /** Returns whether the server has no ensemble. Thread-safe. */

@@ -158,6 +158,9 @@ final class PipelineSettings {
     }
 
     private static SessionScope newSessions(Config config) {
+        if (config.flag("shadow.enabled")) {
+            return SessionScope.SHADOW;
+        }
         if (!config.flag("localSessionsEnabled")) {
             return SessionScope.GLOBAL;
         }

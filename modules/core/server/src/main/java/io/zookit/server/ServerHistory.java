@@ -10,6 +10,7 @@ import io.zookit.history.NewestChanges;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
 import io.zookit.history.QueryLimits;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.CommandAnswer;
@@ -175,6 +176,11 @@ final class ServerHistory implements HistoryAccess {
                 restore(session, deleted, dryRun, fields);
             });
         } catch (SubtreeException rejected) {
+            if (String.valueOf(rejected.getMessage()).contains(ErrorCode.NOT_READ_ONLY.name())) {
+                throw new HistoryException(
+                        Reason.REJECTED,
+                        "This server accepts no writes (NOT_READ_ONLY). On a shadow, run zkTool.sh --config SHADOW_DIR undelete PATH --server MEMBER with your credentials.");
+            }
             throw new HistoryException(Reason.REJECTED, "Cannot restore " + rejected.getMessage() + " " + REPEATABLE);
         } catch (MemoryLimitException tooLarge) {
             throw new HistoryException(Reason.TOO_LARGE, "Use zkTool.sh, because " + tooLarge.getMessage() + ".");

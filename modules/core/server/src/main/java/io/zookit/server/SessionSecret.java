@@ -43,7 +43,9 @@ final class SessionSecret {
         if (configured.isPresent()) {
             return configured.get();
         }
-        return config.mode() == Mode.QUORUM ? compatible() : SessionPasswords.keyed(drawn(values));
+        return config.mode() == Mode.QUORUM && !config.flag("shadow.enabled")
+                ? compatible()
+                : SessionPasswords.keyed(drawn(values));
     }
 
     /**

@@ -188,6 +188,11 @@ public final class ZookitServer implements AutoCloseable {
                 plugins::progress,
                 new NamedThreads(name, "standstill-watch"));
         snapshotRequests.start(workers);
+        if (config.flag("shadow.enabled")) {
+            ShadowRecorder recorder = new ShadowRecorder(config.dataDir(), pipeline, surroundings.clock());
+            running.push(recorder::stop);
+            recorder.start(workers);
+        }
         // The check pauses inside the storage plugin, which the stall monitor must not report.
         integrity.start(new ThreadWorkers(role -> new NamedThreads(name, role)));
         watched.setDataState(pipeline::dataState);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public abstract class EnsembleMember implements EnsembleConsensus {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
 
-    private final QuorumLossWarning quorumLoss = new QuorumLossWarning();
+    private final QuorumLossWarning quorumLoss;
     private final MemberSettings settings;
     private final LatestMembershipStatus status;
     private final MemberChanges changes;
@@ -57,6 +57,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     protected EnsembleMember(MemberSettings settings) {
         this.settings = settings;
+        this.quorumLoss = new QuorumLossWarning(settings.zab().observerLimits().shadow());
         this.status = new LatestMembershipStatus(settings.configured());
         this.changes = new MemberChanges(settings, status);
     }
@@ -106,7 +107,9 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         if (copied != null) {
             throw new CopiedDataException(copied);
         }
-        StoredMembership.compare(settings.configured(), active);
+        if (!settings.zab().observerLimits().shadow()) {
+            StoredMembership.compare(settings.configured(), active);
+        }
         ActiveMembers members = new ActiveMembers(settings, replica, bridge, stored, parts().listener(), active);
         EffectDispatcher dispatcher = new EffectDispatcher(replica, parts(), transfer, status, members);
         ZabNode node = new ZabNode(

@@ -22,6 +22,11 @@ final class QuorumLossWarning {
 
     private long sinceMillis = SERVING;
     private long dueMillis;
+    private final boolean shadow;
+
+    QuorumLossWarning(boolean shadow) {
+        this.shadow = shadow;
+    }
 
     /**
      * Returns the warning to log, or empty if none is due. Call at least once a second while there is no leader.
@@ -42,6 +47,11 @@ final class QuorumLossWarning {
             return Optional.empty();
         }
         dueMillis = nowMillis + REPEAT_MILLIS;
+        if (shadow) {
+            return Optional.of(
+                    "This shadow has had no leader for " + (nowMillis - sinceMillis) / 1_000
+                            + " s. Unless it is pausing, check its credentials and its access to the election and quorum ports");
+        }
         return Optional.of(text(nowMillis - sinceMillis, members, silentSince.apply(nowMillis - SILENCE_MILLIS)));
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class QuorumLossWarningTest {
     private static final Membership MEMBERS = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=[::1]:1:2");
 
-    private final QuorumLossWarning warning = new QuorumLossWarning();
+    private final QuorumLossWarning warning = new QuorumLossWarning(false);
     private final Set<Long> silent = new TreeSet<>(List.of(2L, 3L));
 
     @Test

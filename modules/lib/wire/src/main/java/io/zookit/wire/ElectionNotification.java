@@ -35,6 +35,12 @@ public record ElectionNotification(
         this(state, leader, zxid, round, peerEpoch, CURRENT_VERSION, config);
     }
 
+    /** Returns a notification without a candidate or a membership, to which a member responds with its own. */
+    public static ElectionNotification inquiry(long round) {
+        return new ElectionNotification(
+                PeerState.LOOKING, Long.MIN_VALUE, Long.MIN_VALUE, round, Long.MIN_VALUE, 1, null);
+    }
+
     /**
      * Reads the payload of a frame. Trailing bytes are ignored.
      *

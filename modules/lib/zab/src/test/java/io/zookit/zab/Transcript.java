@@ -16,6 +16,7 @@ import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.TxnCodec;
+import io.zookit.zab.driver.ObserverLimits;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
@@ -26,6 +27,7 @@ import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.storage.Unsynced;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,6 +166,9 @@ final class Transcript implements ZabEffects, StorageEffects {
                         Long.parseLong(options.getOrDefault("link", "1000000")),
                         Long.parseLong(options.getOrDefault("counter", "1000000")))
                 .withReconfig(options.containsKey("reconfig"));
+        if (options.containsKey("shadow")) {
+            settings = settings.withObserverLimits(new ObserverLimits(1, 1, 0, 0, true));
+        }
         StoredState stored = new StoredState(
                 Long.parseLong(options.getOrDefault("accepted", "0")),
                 Long.parseLong(options.getOrDefault("current", "0")),
@@ -270,7 +275,14 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "ACTIVATE" -> new QuorumMessage.CommitAndActivate(zxid(words[3]), number(words[5]));
             case "INFORMANDACTIVATE" ->
                 new QuorumMessage.InformAndActivate(zxid(words[3]), number(words[5]), reconfiguration(words, 3, 6));
-            case "INFORM" -> new QuorumMessage.Inform(zxid(words[3]), new byte[] {1});
+            case "INFORM" ->
+                new QuorumMessage.Inform(
+                        zxid(words[3]),
+                        words.length > 5
+                                ? ByteBuffer.allocate(32)
+                                        .putLong(20, number(words[5]))
+                                        .array()
+                                : new byte[] {1});
             case "COMMIT" -> new QuorumMessage.Commit(zxid(words[3]));
             case "ACK" -> new QuorumMessage.Ack(zxid(words[3]));
             case "PING" -> new QuorumMessage.Ping(zxid(words[3]));

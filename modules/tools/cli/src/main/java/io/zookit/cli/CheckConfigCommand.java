@@ -99,6 +99,9 @@ final class CheckConfigCommand implements Callable<Integer> {
                 ? StartupCheck.ofConfiguration(config, tools.pluginSource())
                 : StartupCheck.onThisMachine(config, tools.pluginSource());
         List<Problem> problems = new ArrayList<>(check.problems());
+        if (oldBuild == null && Problem.errorsOf(problems).isEmpty()) {
+            problems.addAll(MigrationNotes.unlessMigrated(config));
+        }
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
             problems.addAll(ListenAddressCheck.run(config));
             compareStorages(new DataLocation(file, config), tools, problems);

@@ -15,7 +15,7 @@ final class CommandGroups implements IHelpSectionRenderer {
             new Group("Change a running ensemble", List.of("move-leader", "drain", "member", "reload")),
             new Group("Undo a mistake", List.of("history", "read", "export", "recover", "undelete")),
             new Group("Back up, restore and free disk space", List.of("backup", "restore", "purge")),
-            new Group("Configure a server", List.of("check-config", "keys", "plugin")),
+            new Group("Configure a server", List.of("check-config", "shadow", "keys", "plugin")),
             new Group("Read single data files", List.of("log", "snapshot", "compare", "subtree")),
             new Group(
                     "Inspect and change a data directory (stop the server first)",

@@ -123,6 +123,11 @@ final class HistoryOptions {
     /** Returns the client address in the configuration file. A plain data directory has none. */
     String ownServer(Main tools) {
         Config config = place(tools).config();
+        if (config.flag("shadow.enabled")) {
+            throw new ToolException(
+                    "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
+                    Main.EXIT_INVALID);
+        }
         Ensemble.ClientAddress address = config.clientAddress(config.serverId().orElse(0));
         if (address.port() == 0) {
             throw new ToolException("Specify the running servers with --server HOST:PORT.", Main.EXIT_INVALID);

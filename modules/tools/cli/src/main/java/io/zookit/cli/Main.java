@@ -57,6 +57,7 @@ import picocli.CommandLine.Option;
             ForceQuorumCommand.class,
             SalvageCommand.class,
             CheckConfigCommand.class,
+            ShadowCommand.class,
             DoctorCommand.class,
             KeysCommand.class,
             PluginCommand.class,

@@ -182,7 +182,7 @@ final class ElectionLinks implements MemberLinks.Votes {
         }
         long version = addresses.size() > 1 ? ElectionGreeting.ADDRESSES : ElectionGreeting.ONE_ADDRESS;
         JuteWriter writer = new JuteWriter(128);
-        new ElectionGreeting(version, settings.serverId(), addresses).write(writer);
+        new ElectionGreeting(settings.isShadow() ? 0 : version, settings.serverId(), addresses).write(writer);
         return writer.toByteArray();
     }
 
@@ -305,7 +305,9 @@ final class ElectionLinks implements MemberLinks.Votes {
     private void arrived(ElectionLink link, ElectionNotification vote) {
         link.handled();
         if (links.get(link.serverId()) == link) {
-            comparison.compare(link.serverId(), vote.config());
+            if (!settings.isShadow()) {
+                comparison.compare(link.serverId(), vote.config());
+            }
             member.dispatch(node -> node.voteReceived(link.serverId(), vote));
         }
     }

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,6 +88,8 @@ record EnsembleSettings(
     private static final Setting PEER_TYPE =
             Setting.standard("peerType", "peerType").withDefault("");
 
+    private static final Setting SHADOW =
+            Setting.standard("shadow", "shadow.enabled").withDefault("false");
     private static final Setting RECONFIG = Setting.standard("reconfigEnabled", "reconfigEnabled");
     private static final Setting STANDALONE = Setting.standard("standaloneEnabled", "standaloneEnabled");
 
@@ -115,6 +119,7 @@ record EnsembleSettings(
                 BIND_TRIES,
                 ALL_ADDRESSES,
                 PEER_TYPE,
+                SHADOW,
                 RECONFIG,
                 STANDALONE,
                 DYNAMIC_FILE,
@@ -136,6 +141,12 @@ record EnsembleSettings(
                             + " removed from the ensemble needs its own server line to rejoin");
         }
         warnAboutPeerType(settings, self);
+        if (settings.flag(SHADOW.name())) {
+            // A shadow is not a member, so it has no addresses and opens no ports.
+            SortedMap<Long, ServerLine> others = new TreeMap<>(membership.members());
+            others.remove(serverId);
+            membership = new Membership(membership.version(), others, membership.groups(), membership.weights());
+        }
         int observerMasterPort = (int) settings.number(OBSERVER_MASTER_PORT.name(), 0, 65_535);
         return new EnsembleSettings(
                 serverId,
@@ -170,7 +181,8 @@ record EnsembleSettings(
                 number(settings, SNAPSHOT_SYNCS, 1),
                 number(settings, DIFF_SYNCS, 1),
                 number(settings, OBSERVER_ELECTION_DELAY, 0),
-                number(settings, OBSERVER_RECONNECT_DELAY, 0));
+                number(settings, OBSERVER_RECONNECT_DELAY, 0),
+                settings.flag(SHADOW.name()));
     }
 
     private static long inputBytes(MemoryBudget budget) {
@@ -253,5 +265,9 @@ record EnsembleSettings(
     /** Returns how long a snapshot transfer may make no progress ({@code initLimit}). */
     int transferMillis() {
         return (int) Math.min(zab.timing().init(), Integer.MAX_VALUE);
+    }
+
+    boolean isShadow() {
+        return zab.observerLimits().shadow();
     }
 }

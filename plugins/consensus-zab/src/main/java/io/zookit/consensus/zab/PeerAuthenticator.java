@@ -81,7 +81,9 @@ final class PeerAuthenticator {
 
     /** Returns why other members will reject this server's certificate; empty if they will accept it. */
     Optional<String> nameMismatch() {
-        return tls == null ? Optional.empty() : tls.nameMismatch(peerAddresses.ownHosts());
+        return tls == null || peerAddresses.self() == null
+                ? Optional.empty()
+                : tls.nameMismatch(peerAddresses.ownHosts());
     }
 
     /** Starts monitoring the key and certificate files. */

@@ -64,7 +64,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
                 context.clock(),
                 context.random(),
                 new LocalHosts(),
-                new EmptyStart(context.dataDirectory()),
+                settings.isShadow() ? new ShadowData(context.dataDirectory()) : new EmptyStart(context.dataDirectory()),
                 new MemberEvents());
     }
 
@@ -189,6 +189,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
         public void stored(Membership members) {
             ServerLine self = members.member(settings.serverId());
             settings.file()
+                    .filter(file -> !settings.isShadow())
                     .map(MembershipFiles::new)
                     .ifPresent(files ->
                             files.write(members, self != null && !self.client().isEmpty()));

@@ -46,7 +46,8 @@ public final class RequestRouter {
             return;
         }
         request = sessions.filter(connection, request);
-        if (!request.needsLeader()) {
+        // On a shadow, the filter has refused all writes, and a sync completes without the leader.
+        if (!request.needsLeader() || sessions.isShadow()) {
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
         } else if (role.readsOnly()) {
             responses.respondOrQueue(connection, request.refused(ErrorCode.NOT_READ_ONLY), InFlight.AT_FRONT);

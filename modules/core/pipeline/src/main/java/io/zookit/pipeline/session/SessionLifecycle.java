@@ -87,6 +87,11 @@ public final class SessionLifecycle {
         return role.readsOnly() || (!role.isStandalone() && scope != SessionScope.GLOBAL);
     }
 
+    /** Returns whether this server is a shadow, which passes no request on to the leader. */
+    public boolean isShadow() {
+        return scope == SessionScope.SHADOW;
+    }
+
     // ---- requests of clients
 
     /** Opens a new session. */
@@ -110,7 +115,12 @@ public final class SessionLifecycle {
         boolean valid = connects.hasValidPassword(request);
         boolean opening = session == null ? owners.isOpening(sessionId) : session.isUpgrading();
         Connect connect = new Connect(connection, timeoutMillis, 0);
-        if (role.readsOnly() && !(valid && session != null && session.isLocal())) {
+        if (isShadow() && (!ids.isOurs(sessionId) || connection.move() != null)) {
+            // The session may be alive in the ensemble, so the client must try another server.
+            replies.close(connection);
+        } else if (isShadow() && (session == null || !session.isLocal())) {
+            connects.refuse(connection, sessionId);
+        } else if (role.readsOnly() && !(valid && session != null && session.isLocal())) {
             // Do not report the session as expired: it may still be alive on servers that have a leader.
             replies.close(connection);
         } else if (!valid || known == SessionState.LOCAL_CLOSED) {
@@ -246,6 +256,9 @@ public final class SessionLifecycle {
             session.on(SessionEvent.CLOSE_REQUESTED);
             // Sending the response closes the connection, which removes the session.
             return write.refused(Refusal.andClose(OpCode.CLOSE_SESSION, ErrorCode.OK));
+        }
+        if (isShadow()) {
+            return write.refused(ErrorCode.NOT_READ_ONLY);
         }
         if (role.readsOnly() || !write.makesEphemeral()) {
             return write;

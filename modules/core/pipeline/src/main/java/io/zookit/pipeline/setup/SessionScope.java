@@ -7,5 +7,7 @@ public enum SessionScope {
     /** The session exists only on this server and can never own ephemeral znodes. */
     LOCAL,
     /** The session exists only on this server until it creates its first ephemeral znode, which makes it global. */
-    LOCAL_UNTIL_EPHEMERAL
+    LOCAL_UNTIL_EPHEMERAL,
+    /** The session exists only on this server, and none of its requests reach the leader. */
+    SHADOW
 }

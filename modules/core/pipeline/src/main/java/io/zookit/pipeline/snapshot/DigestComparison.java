@@ -14,6 +14,8 @@ public final class DigestComparison {
     private boolean inStep;
 
     private long mismatches;
+    private long matches;
+    private long divergedZxid;
     private long mismatchZxid;
 
     /**
@@ -37,6 +39,8 @@ public final class DigestComparison {
             mismatchZxid = same ? 0 : zxid;
         }
         mismatches += apart ? 1 : 0;
+        matches += same ? 1 : 0;
+        divergedZxid = apart ? zxid : divergedZxid;
         return apart;
     }
 
@@ -72,5 +76,18 @@ public final class DigestComparison {
     /** Returns the number of times that the tree has diverged. */
     public long mismatches() {
         return mismatches;
+    }
+
+    /**
+     * The results of the comparisons since startup.
+     *
+     * @param matches the number of transactions after which the digests were equal
+     * @param divergedZxid the zxid at which the tree last diverged, or 0
+     * @param differs whether the digests still differ
+     */
+    public record Totals(long matches, long divergedZxid, boolean differs) {}
+
+    public Totals totals() {
+        return new Totals(matches, differs() ? mismatchZxid : divergedZxid, differs());
     }
 }

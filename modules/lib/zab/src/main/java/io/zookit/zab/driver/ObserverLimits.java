@@ -11,9 +11,15 @@ package io.zookit.zab.driver;
  *     ({@code observer.election.DelayMs})
  * @param reconnectDelayMillis the bound of the random delay before an observer connects to the leader or an observer
  *     master ({@code observer.reconnectDelayMs})
+ * @param shadow whether this server is a shadow: an observer that is not a member, and must not affect the ensemble
  */
 public record ObserverLimits(
-        int snapshotSyncsMax, int diffSyncsMax, int electionDelayMillis, int reconnectDelayMillis) {
+        int snapshotSyncsMax, int diffSyncsMax, int electionDelayMillis, int reconnectDelayMillis, boolean shadow) {
     /** ZooKeeper's limits on synchronization, and no delays. */
     public static final ObserverLimits DEFAULT = new ObserverLimits(10, 100, 0, 0);
+
+    /** Creates the limits of a member. */
+    public ObserverLimits(int snapshotSyncsMax, int diffSyncsMax, int electionDelayMillis, int reconnectDelayMillis) {
+        this(snapshotSyncsMax, diffSyncsMax, electionDelayMillis, reconnectDelayMillis, false);
+    }
 }

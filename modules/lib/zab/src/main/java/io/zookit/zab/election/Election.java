@@ -211,6 +211,11 @@ public final class Election {
         byte[] text = configText(comments);
         linkMonitor.recordSent(serverId, clock.nowMillis());
         PeerState state = role.get().state();
+        if (members.selfIsShadow()) {
+            // Nothing that a member could count or adopt. Members respond to any notification of a non-voter.
+            effects.sendVote(serverId, ElectionNotification.inquiry(ofRound));
+            return;
+        }
         effects.sendVote(
                 serverId, new ElectionNotification(state, vote.leader(), vote.zxid(), ofRound, vote.peerEpoch(), text));
     }

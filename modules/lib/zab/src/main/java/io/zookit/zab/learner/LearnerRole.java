@@ -47,6 +47,7 @@ public final class LearnerRole extends ActiveRole {
     private final Transitions transitions;
     private final boolean observer;
     private final LeaderLink link;
+    private final ShadowGuard shadow;
     private final LeaderMonitor monitor;
     private final PendingMembership pending;
     private final ReceivedHistory history;
@@ -87,6 +88,7 @@ public final class LearnerRole extends ActiveRole {
         this.retries = retries;
         this.transitions = transitions;
         this.link = link;
+        shadow = new ShadowGuard(members.selfIsShadow(), clock, retries, link);
         observer = members.selfObserves();
         monitor = new LeaderMonitor(clock, members, election, link);
         pending = new PendingMembership(storage.log(), members);
@@ -161,6 +163,7 @@ public final class LearnerRole extends ActiveRole {
             master.observers().dropAll("this server does not follow any more");
         }
         link.close();
+        shadow.roleEnded();
         Membership decided = pending.decidedAnyway();
         if (decided != null) {
             members.adopt(decided);
@@ -173,6 +176,9 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void tick() {
+        if (shadow.timesOut()) {
+            return;
+        }
         if (master != null) {
             master.tick();
         }
@@ -189,6 +195,7 @@ public final class LearnerRole extends ActiveRole {
     @Override
     public long nextDeadlineMillis() {
         long next = Math.min(link.nextDeadlineMillis(), monitor.nextDeadlineMillis());
+        next = Math.min(next, shadow.nextDeadlineMillis());
         return master == null ? next : Math.min(next, master.nextDeadlineMillis());
     }
 
@@ -231,7 +238,7 @@ public final class LearnerRole extends ActiveRole {
     public void received(long from, QuorumMessage message) {
         if (master != null && from > 0) {
             master.received(from, message);
-        } else if (link.is(from) && link.isUp()) {
+        } else if (link.is(from) && link.isUp() && shadow.admits(message)) {
             handshake.recordLeaderActivity();
             if (master != null && master.relayResponse(message)) {
                 return;
@@ -440,7 +447,7 @@ public final class LearnerRole extends ActiveRole {
     public void request(QuorumMessage request) {
         boolean accepted =
                 !(request instanceof QuorumMessage.ChannelRequest typed) || (fencing != null && fencing.accepts(typed));
-        if (!handshake.isComplete() || !accepted) {
+        if (!handshake.isComplete() || !accepted || !shadow.allows(request)) {
             return;
         }
         if (master == null) {

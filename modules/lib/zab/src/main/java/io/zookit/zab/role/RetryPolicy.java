@@ -11,6 +11,9 @@ public final class RetryPolicy {
     private static final long BACKOFF_MILLIS_MIN = 50;
     private static final long BACKOFF_MILLIS_MAX = 2_000;
 
+    private static final int SHADOW_DOUBLINGS_MAX = 7;
+    private static final long SHADOW_RESET_MILLIS = 3_600_000;
+
     private final ZabSettings settings;
     private final NodeClock clock;
     private final Random random;
@@ -19,6 +22,8 @@ public final class RetryPolicy {
     private int failures;
 
     private long observerMasterAttempts;
+    private int shadowPauses;
+    private long shadowResumeMillis = Long.MIN_VALUE;
     private long earliestElectionMillis = Long.MIN_VALUE;
     private long avoidedLeader;
     private long avoidedEpoch;
@@ -37,7 +42,7 @@ public final class RetryPolicy {
 
     /** Returns when this server casts its first vote in an election that starts now. */
     public long firstVoteMillis() {
-        return Math.max(clock.nowMillis() + retryPauseMillis(), earliestElectionMillis);
+        return Math.max(clock.nowMillis() + retryPauseMillis(), Math.max(earliestElectionMillis, shadowResumeMillis));
     }
 
     /** Postpones the next election of a disconnected observer. */
@@ -101,5 +106,14 @@ public final class RetryPolicy {
             return leader;
         }
         return followers.get(Math.floorMod(settings.serverId() + observerMasterAttempts++, followers.size()));
+    }
+
+    /** Postpones the next connection of a shadow, and returns the delay: {@code syncLimit}, doubled for each recent pause. */
+    public long pauseShadow() {
+        boolean recent = shadowResumeMillis > clock.nowMillis() - SHADOW_RESET_MILLIS;
+        shadowPauses = recent ? Math.min(shadowPauses + 1, SHADOW_DOUBLINGS_MAX) : 0;
+        long pauseMillis = clock.syncMillis() << shadowPauses;
+        shadowResumeMillis = clock.nowMillis() + pauseMillis;
+        return pauseMillis;
     }
 }

@@ -41,7 +41,12 @@ public final class MembershipTracker {
 
     /** Returns whether this server is an observer that is not being promoted. */
     public boolean selfObserves() {
-        return active.isObserver(self()) && !isVoter(self());
+        return selfIsShadow() || (active.isObserver(self()) && !isVoter(self()));
+    }
+
+    /** Returns whether this server observes whatever the membership says. */
+    public boolean selfIsShadow() {
+        return settings.observerLimits().shadow();
     }
 
     public boolean reconfigEnabled() {
@@ -123,6 +128,9 @@ public final class MembershipTracker {
     }
 
     public boolean isVoter(long serverId) {
+        if (serverId == self() && selfIsShadow()) {
+            return false;
+        }
         return active.isVoter(serverId) || newest().isVoter(serverId);
     }
 }

@@ -1,0 +1,109 @@
+#!/usr/bin/env bash
+# Usage: zkShadow.sh {start|start-foreground} [SOURCE [--port PORT] [--admin-port PORT] [--set KEY=VALUE]...] [--dir DIR]
+#        zkShadow.sh {report [--json]|status|stop} [--dir DIR]
+#
+# Runs a shadow: a read-only copy of a running ZooKeeper ensemble that never votes and needs no change to its members.
+#
+#   SOURCE         a member's zoo.cfg, its HOST:CLIENT_PORT, or its HOST:QUORUM_PORT:ELECTION_PORT; omit it to restart a shadow
+#   --dir          the directory for the shadow's configuration, data and logs (default: ./shadow)
+#   --port         its client port on loopback (default: 12181)
+#   --admin-port   the port of its console on loopback (default: 18080)
+#   --set          a further line for its zoo.cfg
+#
+# ZK_SERVER_HEAP is the heap in MB. Exit codes: 0 success, 1 failure or a verdict other than READY, 2 invalid invocation.
+
+usage() {
+  sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
+}
+
+bin="$(CDPATH='' cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")")" && pwd -P)"
+verb="" directory=shadow member_directory="" arguments=()
+while [ $# -gt 0 ]; do
+  case "$1" in
+    -h | --help) usage && exit ;;
+    --dir) directory="${2:-}" && shift ;;
+    --dir=*) directory="${1#*=}" ;;
+    *)
+      if [ -z "$verb" ]; then verb="$1"; else arguments+=("$1"); fi
+      [ ! -f "$1" ] || member_directory="$(dirname "$1")"
+      ;;
+  esac
+  shift
+done
+case "$directory" in
+  "") verb="" ;;
+  /*) ;;
+  *) directory="$PWD/$directory" ;;
+esac
+
+# On a member's machine, these variables may refer to that member.
+unset ZOOCFGDIR ZOOPIDFILE ZOO_LOG_FILE ZOO_DATADIR_AUTOCREATE_DISABLE JMXPORT
+export ZOOCFG=zoo.cfg ZOO_LOG_DIR="$directory/logs"
+
+# Prints the system properties in the environment and in the member's zookeeper-env.sh and java.env, one per line.
+member_properties() (
+  for file in zookeeper-env.sh java.env; do
+    # shellcheck source=/dev/null
+    [ -z "$member_directory" ] || [ ! -f "$member_directory/$file" ] || ZOOCFGDIR="$member_directory" . "$member_directory/$file" >&2
+  done
+  read -r -d '' -a flags <<< "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-}"
+  printf '%s\n' "${flags[@]}" | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security)\.'
+)
+
+configure() {
+  local properties
+  properties="$(member_properties)"
+  JVMFLAGS="$properties" "$bin/zkTool.sh" --config "$directory" shadow init --dir "$directory" "${arguments[@]}" || exit
+  # Later commands need the same heap and Kerberos configuration.
+  # shellcheck disable=SC2016
+  printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%d}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
+    "${ZK_SERVER_HEAP:-1000}" "$(grep '^-Djava\.security\.krb5' <<< "$properties")" > "$directory/zookeeper-env.sh"
+}
+
+# Guards a member against a mistaken --dir.
+require_shadow() {
+  if ! grep -qsx 'shadow\.enabled=true' "$directory/zoo.cfg"; then
+    echo "$directory is not the directory of a shadow. Specify one with --dir, or create one with: zkShadow.sh start SOURCE" >&2
+    exit 2
+  fi
+}
+
+# Waits for the record that the shadow updates every second while it is synchronized.
+await_synchronization() {
+  local pid_file="$directory/data/zookeeper_server.pid" deadline=$((SECONDS + 60))
+  until [ "$directory/data/shadow-record" -nt "$pid_file" ]; do
+    if ! kill -0 "$(cat "$pid_file")" 2> /dev/null; then
+      echo "The shadow has exited. If it ran out of memory, raise ZK_SERVER_HEAP. Its log ends with:"
+    elif [ "$SECONDS" -ge "$deadline" ]; then
+      echo "The shadow has not synchronized yet, and keeps trying. Its log ends with:"
+    else
+      sleep 0.2
+      continue
+    fi >&2
+    tail -qn 8 "$ZOO_LOG_DIR"/*.out >&2
+    return 1
+  done
+  echo "The shadow is synchronized."
+}
+
+case "$verb" in
+  start | start-foreground)
+    [ ${#arguments[@]} -eq 0 ] || configure
+    require_shadow
+    # The archive would be built by a second server, and a suspended shadow makes the leader queue transactions.
+    export ZOO_CLASS_ARCHIVE=none
+    trap '' TSTP
+    [ "$verb" = start ] || exec "$bin/zkServer.sh" --config "$directory" start-foreground
+    "$bin/zkServer.sh" --config "$directory" start && await_synchronization
+    ;;
+  stop | status)
+    [ ${#arguments[@]} -eq 0 ] || { usage >&2 && exit 2; }
+    require_shadow
+    exec "$bin/zkServer.sh" --config "$directory" "$verb"
+    ;;
+  report)
+    require_shadow
+    exec "$bin/zkTool.sh" --config "$directory" shadow report --dir "$directory" "${arguments[@]}"
+    ;;
+  *) usage >&2 && exit 2 ;;
+esac

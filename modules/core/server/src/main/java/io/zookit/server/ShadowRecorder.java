@@ -1,0 +1,75 @@
+package io.zookit.server;
+
+import io.zookit.pipeline.Pipeline;
+import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.snapshot.DigestComparison;
+import io.zookit.server.repair.ShadowRecord;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.metrics.ServerBusyException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adds the results of a shadow's digest comparisons to its {@link ShadowRecord}. */
+final class ShadowRecorder implements Workers.Job {
+    private static final Logger LOG = LoggerFactory.getLogger(ShadowRecorder.class);
+    private static final long INTERVAL_MILLIS = 1_000;
+
+    private final Path dataDirectory;
+    private final Pipeline pipeline;
+    private final ServerClock clock;
+    private volatile Workers.@Nullable Worker worker;
+    private volatile boolean stopped;
+    private long recordedMatches;
+    private boolean failing;
+
+    ShadowRecorder(Path dataDirectory, Pipeline pipeline, ServerClock clock) {
+        this.dataDirectory = dataDirectory;
+        this.pipeline = pipeline;
+        this.clock = clock;
+    }
+
+    void start(Workers workers) {
+        LOG.info("This server is a shadow: it never votes, and it refuses all writes");
+        worker = workers.begin("shadow-record", this);
+    }
+
+    /** Records the last results. Call before the pipeline is closed. */
+    void stop() {
+        stopped = true;
+        Workers.Worker current = worker;
+        if (current != null) {
+            current.wake();
+            current.join();
+        }
+    }
+
+    @Override
+    public long work() {
+        boolean last = stopped;
+        try {
+            DigestComparison.Totals totals = pipeline.digestTotals().orElse(null);
+            if (totals != null) {
+                ShadowRecord.read(dataDirectory)
+                        .plus(
+                                clock.wallMillis(),
+                                totals.matches() - recordedMatches,
+                                totals.divergedZxid(),
+                                totals.differs())
+                        .write(dataDirectory);
+                recordedMatches = totals.matches();
+                failing = false;
+            }
+        } catch (ServerBusyException busy) {
+            LOG.debug("The record of the shadow is updated later: {}", busy.getMessage());
+        } catch (IOException failure) {
+            if (!failing) {
+                LOG.warn("Cannot update the record of the shadow: {}. Its report is outdated", failure.toString());
+            }
+            failing = true;
+        }
+        return last ? Workers.OVER : INTERVAL_MILLIS;
+    }
+}
