@@ -114,6 +114,7 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public void outageShared(boolean shared) {
+        process.replica().outageShared(shared);
         shipped.outageShared(shared);
     }
 

@@ -47,6 +47,7 @@ final class Replica {
     private Role role = Role.LOOKING;
     private long lastEpoch;
     private long lookingSinceMillis;
+    private long sharedUntilMillis = Long.MIN_VALUE / 2;
     private int disruptiveElections;
     private long newestZxid;
     private long committedZxid;
@@ -170,6 +171,16 @@ final class Replica {
     /** Records that all transactions up to the zxid are committed. */
     void committed(long zxid) {
         committedZxid = Math.max(committedZxid, zxid);
+    }
+
+    void outageShared(boolean shared) {
+        sharedUntilMillis = shared ? Long.MAX_VALUE : server.clock().monotonicMillis();
+    }
+
+    /** Returns the time since the member last took its outage for that of all members; 0 while it does. */
+    long unsharedMillis() {
+        long nowMillis = server.clock().monotonicMillis();
+        return nowMillis - Math.min(nowMillis, sharedUntilMillis);
     }
 
     void roleChanged(Role changed, long epoch) {

@@ -422,6 +422,7 @@ final class ServerProcess implements StorageListener {
         return new HeldResources(
                 node().state(),
                 Math.min(nowMillis() - replica.state().roleSinceMillis(), awakeMillis),
+                replica.unsharedMillis(),
                 quorum.count(true),
                 quorum.count(false),
                 election.count(),

@@ -7,6 +7,7 @@ import io.zookit.wire.PeerState;
  *
  * @param role the state of its ZAB core
  * @param roleMillis how long its pipeline has had that role, at most the time since its last pause
+ * @param unsharedMillis the time since it last took its outage for that of all members
  * @param leaderLinks the number of links to a leader
  * @param learnerLinks the number of links from learners
  * @param electionLinks the number of election links
@@ -18,6 +19,7 @@ import io.zookit.wire.PeerState;
 public record HeldResources(
         PeerState role,
         long roleMillis,
+        long unsharedMillis,
         int leaderLinks,
         int learnerLinks,
         int electionLinks,

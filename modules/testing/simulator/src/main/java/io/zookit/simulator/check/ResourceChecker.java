@@ -16,6 +16,12 @@ final class ResourceChecker implements Checker {
     /** The time that clients wait for the next leader, plus slack for the server's timer. */
     private static final long CLIENTS_WAIT_MILLIS = 1_000 + 50;
 
+    /** The interval at which a longer wait is reconsidered, plus the same slack. */
+    private static final long RECHECK_MILLIS = 200 + 50;
+
+    /** The wait while no member serves: half of the longest session timeout of any simulated client. */
+    private static final long SHARED_WAIT_MILLIS = 3_000 + RECHECK_MILLIS;
+
     private final int servers;
 
     ResourceChecker(int servers) {
@@ -28,7 +34,8 @@ final class ResourceChecker implements Checker {
             case LOOKING -> {
                 require(holdings.leaderLinks() == 0, server, holdings);
                 require(holdings.waiting() == 0, server, holdings);
-                boolean clientsMayWait = holdings.roleMillis() <= CLIENTS_WAIT_MILLIS;
+                boolean clientsMayWait = holdings.roleMillis()
+                        <= (holdings.unsharedMillis() <= RECHECK_MILLIS ? SHARED_WAIT_MILLIS : CLIENTS_WAIT_MILLIS);
                 require(clientsMayWait || holdings.sessions() == 0, server, holdings);
                 // Local sessions, and their watches, stay longer.
                 require(clientsMayWait || holdings.watches() == 0 || server.hasLocalSessions(), server, holdings);
