@@ -7,6 +7,7 @@ import io.zookit.model.Zxid;
 import io.zookit.snapshot.SnapshotInput;
 import io.zookit.snapshot.SnapshotReader;
 import io.zookit.snapshot.SnapshotStream;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.metrics.Clearance;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.ServerBusyException;
@@ -41,11 +42,6 @@ final class StateCommands {
      * Digest authentication, which is unrelated to ZooKeeper's digest scheme.
      */
     static final String CHALLENGE = "ZooKeeper realm=\"admin\"";
-    /**
-     * The heap size divided by this number is the maximum size of one path, value or ACL in an uploaded snapshot. The
-     * limit keeps a corrupt length field from causing a larger allocation.
-     */
-    private static final int VALUE_HEAP_DIVISOR = 16;
 
     private static final Pattern SHED_BODY =
             Pattern.compile("\\s*\\{\\s*\"percentage\"\\s*:\\s*(\"?)([0-9]{1,3})\\1\\s*}\\s*");
@@ -224,7 +220,7 @@ final class StateCommands {
     private static void read(InputStream body, SnapshotSink sink) {
         try {
             new SnapshotReader(
-                            new SnapshotInput(body, Runtime.getRuntime().maxMemory() / VALUE_HEAP_DIVISOR),
+                            new SnapshotInput(body, MemoryBudget.ofThisJvm().managementBufferBytes()),
                             SnapshotReader.UNNAMED,
                             sink)
                     .read();

@@ -1,5 +1,7 @@
 package io.zookit.console;
 
+import io.zookit.spi.MemoryBudget;
+
 /** The limits that keep the memory of a console request independent of the size of the tree. */
 final class ResponseLimits {
     /** The maximum total length of the names and paths in one response. */
@@ -10,7 +12,7 @@ final class ResponseLimits {
      * The memory limit that applies separately to the server responses of one batch, to all cached child lists, and to
      * all paused searches.
      */
-    static final long BUFFER_BYTES = Math.max(2 << 20, Runtime.getRuntime().maxMemory() / 16);
+    static final long BUFFER_BYTES = Math.max(2 << 20, MemoryBudget.ofThisJvm().managementBufferBytes());
 
     /** The memory limit for the names that a traversal has yet to visit. */
     static final long NAMES_BYTES = 2 * BUFFER_BYTES;

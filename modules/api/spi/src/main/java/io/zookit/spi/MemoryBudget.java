@@ -84,6 +84,11 @@ public final class MemoryBudget {
         return Math.max(Math.min(heapBytes / 64, 2 * MIB), Math.min(heapBytes / 128, 64 * MIB));
     }
 
+    /** Returns the part of the request reserve that watches and connections may use when the data fills the pool. */
+    public long clientReserveBytes() {
+        return requestReserveBytes() / 3;
+    }
+
     /** Returns the default limit for znodes and sessions. */
     public long dataBytes() {
         return poolBytes() - 2 * dataReserveBytes();
@@ -104,9 +109,14 @@ public final class MemoryBudget {
         return heapBytes / 64;
     }
 
-    /** Returns the ceiling for one administrative query, such as a search or a history query. */
-    public long queryBytes() {
-        return heapBytes / 8;
+    /** Returns the ceiling for one buffer of a management plugin, such as a list of children. */
+    public long managementBufferBytes() {
+        return heapBytes / 16;
+    }
+
+    /** Returns the ceiling for one history query. */
+    public long historyQueryBytes() {
+        return heapBytes / 32;
     }
 
     /** Returns the ceiling for a transport's buffers of partially received requests, in either kind of memory. */

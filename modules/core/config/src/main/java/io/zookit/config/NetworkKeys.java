@@ -219,7 +219,7 @@ final class NetworkKeys {
             prefixed(
                     "limits.watchesPerConnection",
                     number(0, Integer.MAX_VALUE, ""),
-                    1_000_000,
+                    0,
                     "The maximum number of watches per connection. Further ones fail with QuotaExceeded"
                             + " (-125); 0 means no limit."),
             prefixed(
@@ -227,13 +227,13 @@ final class NetworkKeys {
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
                     "The maximum memory for all watches. Further ones fail with QuotaExceeded (-125); -1"
-                            + " means a quarter of the heap, and 0 no limit."),
+                            + " means what the data leaves of the memory pool, and 0 no limit."),
             prefixed(
                     "limits.watchBytesPerConnection",
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
                     "The maximum memory for the watches of one connection; -1 means half of"
-                            + " limits.watchBytes, and 0 no limit."),
+                            + " limits.watchBytes if that is set, and otherwise most of the unused pool; 0 means no limit."),
             prefixed(
                     "multiRead.maxOps",
                     number(0, Integer.MAX_VALUE, "").orLeast(),
@@ -249,7 +249,7 @@ final class NetworkKeys {
             prefixed(
                     "limits.ephemeralsPerSession",
                     number(0, Integer.MAX_VALUE, ""),
-                    1_000_000,
+                    0,
                     "The maximum number of ephemeral znodes per session. Further ones fail with"
                             + " QuotaExceeded (-125); 0 means no limit."),
             prefixed(
@@ -263,8 +263,20 @@ final class NetworkKeys {
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
                     "The maximum heap for znodes and sessions. A write that adds more fails with"
-                            + " APIError (-100). The smallest limit among the voters applies; -1 means 40% of"
-                            + " the heap, and 0 no limit."),
+                            + " APIError (-100). The smallest limit among the voters applies; -1 means the"
+                            + " memory pool, which check-config prints, and 0 no limit."),
+            prefixed(
+                    "limits.ignoreDisconnectedVoters",
+                    OWN_SWITCH,
+                    false,
+                    "Whether the leader ignores the data limits of voters that are down. Such a voter may need"
+                            + " a larger heap before it can rejoin."),
+            prefixed(
+                    "limits.heapBytes",
+                    number(0, Long.MAX_VALUE, "bytes"),
+                    0,
+                    "The heap from which the memory limits are derived, at least 32 MB; 0 means the whole heap."
+                            + " Set it if the server shares its JVM."),
             prefixed(
                     "limits.freeSpaceFloorBytes",
                     number(0, Long.MAX_VALUE, "bytes"),

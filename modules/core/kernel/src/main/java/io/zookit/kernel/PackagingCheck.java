@@ -161,7 +161,8 @@ public final class PackagingCheck {
                     config.dataDir(),
                     config.dataLogDir(),
                     context.loader(),
-                    new PluginMetrics());
+                    new PluginMetrics(),
+                    config);
             Object product = context.call(() -> candidate.provider() instanceof StorageCodecProvider codec
                     ? codec.codec(environment)
                     : candidate.provider().create(environment));

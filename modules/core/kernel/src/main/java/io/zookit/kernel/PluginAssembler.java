@@ -236,7 +236,8 @@ final class PluginAssembler {
                 storages.directory(candidate.name(), config.dataDir()),
                 storages.directory(candidate.name(), config.dataLogDir()),
                 context.loader(),
-                numbers);
+                numbers,
+                config);
         return context.make(() -> Objects.requireNonNull(
                 candidate.provider() instanceof StorageProvider storage
                         ? storages.create(storage, environment)

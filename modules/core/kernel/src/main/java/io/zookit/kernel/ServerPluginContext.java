@@ -1,6 +1,8 @@
 package io.zookit.kernel;
 
+import io.zookit.config.Config;
 import io.zookit.kernel.diagnostics.PluginMetrics;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
@@ -23,8 +25,13 @@ record ServerPluginContext(
         Path dataDirectory,
         Path logDirectory,
         ClassLoader loader,
-        PluginMetrics numbers)
+        PluginMetrics numbers,
+        Config config)
         implements PluginContext {
+    @Override
+    public MemoryBudget memoryBudget() {
+        return ServerMemory.budget(config);
+    }
 
     @Override
     public void measure(String metric, DoubleSupplier number) {

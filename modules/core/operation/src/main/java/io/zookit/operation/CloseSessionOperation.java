@@ -19,6 +19,10 @@ import java.util.List;
  */
 public final class CloseSessionOperation implements WriteOperation<RequestBody> {
     private static final int LISTED_BYTES_MAX = 512 << 10;
+
+    /** Bounds the memory in which the leader predicts the listed deletions. */
+    private static final int LISTED_PATHS_MAX = 10_000;
+
     /** The maximum number of UTF-8 bytes per character of a path. */
     private static final int UTF_8_BYTES_MAX = 3;
 
@@ -41,6 +45,9 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
 
     /** Returns the transaction that ends a session, whether its client closed it or it expired. */
     public static Txn end(PendingTree pending, long sessionId) {
+        if (pending.ephemeralCount(sessionId) > LISTED_PATHS_MAX) {
+            return new Txn.CloseSession(null);
+        }
         List<String> paths = pending.ephemerals(sessionId);
         long bytes = 0;
         for (String path : paths) {

@@ -49,10 +49,17 @@ public final class DataLimit {
      *
      * @param bytes the heap that znodes and sessions may take there
      * @param layout the layout of that server's heap
+     * @param reserveBytes the size of each of the two reserves
      */
-    public record Budget(long bytes, HeapLayout layout) {
-        private long reserveBytes() {
-            return bytes / RESERVE_DIVISOR;
+    public record Budget(long bytes, HeapLayout layout, long reserveBytes) {
+        /** Creates the budget for an explicit limit. */
+        public Budget(long bytes, HeapLayout layout) {
+            this(bytes, layout, bytes / RESERVE_DIVISOR);
+        }
+
+        /** Returns this budget with a lower limit. */
+        public Budget minus(long withheldBytes) {
+            return new Budget(Math.max(0, bytes - withheldBytes), layout, reserveBytes);
         }
 
         // Written by hand because the first call of a record's generated equals adds 20 ms or more to startup.
@@ -60,13 +67,14 @@ public final class DataLimit {
         public boolean equals(@Nullable Object other) {
             return other instanceof Budget that
                     && bytes == that.bytes
+                    && reserveBytes == that.reserveBytes
                     && layout.compressedReferences() == that.layout.compressedReferences()
                     && layout.regionBytes() == that.layout.regionBytes();
         }
 
         @Override
         public int hashCode() {
-            return Objects.hash(bytes, layout.compressedReferences(), layout.regionBytes());
+            return Objects.hash(bytes, reserveBytes, layout.compressedReferences(), layout.regionBytes());
         }
     }
 

@@ -2,29 +2,39 @@ package io.zookit.operation;
 
 import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The memory limits for watches.
  *
- * <p>A quarter of the total limit is reserved for connections with few watches, so that heavy users cannot lock them
- * out. A connection qualifies while it uses at most 1/512 of the total limit. Exhausting the reserve therefore takes
- * 128 connections, about twice the default connection limit per address.
+ * <p>A part of the total is reserved for connections with few watches, so that heavy users cannot lock them out.
+ * Exhausting the reserve takes 128 connections, about twice the default connection limit per address.
  *
- * @param connectionBytes the limit for one connection; 0 for no limit
- * @param totalBytes the limit for all connections together; 0 for no limit
+ * @param connectionBytes the limit for one connection; 0 for no limit, or -1 for one that depends on the total
+ * @param totalBytes the limit for all connections together; 0 for no limit, or -1 for {@code poolBytes}
+ * @param poolBytes supplies the memory that the data and the connections currently leave for watches
  */
-public record WatchLimits(long connectionBytes, long totalBytes) {
+public record WatchLimits(long connectionBytes, long totalBytes, LongSupplier poolBytes) {
     /** No limits. */
     public static final WatchLimits UNLIMITED = new WatchLimits(0, 0);
 
     private static final int RESERVE_DIVISOR = 4;
-    private static final int SMALL_CONNECTION_DIVISOR = 512;
+    private static final int POOL_RESERVE_DIVISOR = 16;
+    private static final int RESERVE_CONNECTIONS = 128;
+
+    /** In the pool, a connection may hold this multiple of what it leaves for other heavy users. */
+    private static final int UNUSED_FACTOR = 8;
+
+    /** Creates limits with a fixed total. */
+    public WatchLimits(long connectionBytes, long totalBytes) {
+        this(connectionBytes, totalBytes, () -> totalBytes);
+    }
 
     /** Returns the limit that a watch would exceed, or {@code null} if it fits. An existing watch always fits. */
     @Nullable
     Limit exceededBy(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
-        if (connectionBytes == 0 && totalBytes == 0) {
+        if (connectionBytes <= 0 && totalBytes == 0) {
             return null;
         }
         WatchTable.Cost cost = watches.cost(path, caller, type);
@@ -32,11 +42,29 @@ public record WatchLimits(long connectionBytes, long totalBytes) {
             return null;
         }
         long own = watches.bytes(caller) + cost.watcherBytes();
-        if (connectionBytes != 0 && own > connectionBytes) {
+        long all = watches.bytes() + cost.tableBytes();
+        long ownMax = connectionBytes < 0 ? totalBytes / 2 : connectionBytes;
+        if (ownMax > 0 && own > ownMax) {
             return Limit.CONNECTION_WATCH_BYTES;
         }
-        boolean small = own <= totalBytes / SMALL_CONNECTION_DIVISOR;
-        long available = small ? totalBytes : totalBytes - totalBytes / RESERVE_DIVISOR;
-        return totalBytes != 0 && watches.bytes() + cost.tableBytes() > available ? Limit.WATCH_BYTES : null;
+        if (totalBytes < 0) {
+            return exceededInPool(own, all);
+        }
+        long reserve = totalBytes / RESERVE_DIVISOR;
+        long available = own <= reserve / RESERVE_CONNECTIONS ? totalBytes : totalBytes - reserve;
+        return totalBytes != 0 && all > available ? Limit.WATCH_BYTES : null;
+    }
+
+    private @Nullable Limit exceededInPool(long own, long all) {
+        long total = poolBytes.getAsLong();
+        long reserve = total / POOL_RESERVE_DIVISOR;
+        if (own <= reserve / RESERVE_CONNECTIONS) {
+            return all > total ? Limit.WATCH_BYTES : null;
+        }
+        long unused = total - reserve - all;
+        if (unused < 0) {
+            return Limit.WATCH_BYTES;
+        }
+        return connectionBytes < 0 && own / UNUSED_FACTOR > unused ? Limit.CONNECTION_WATCH_BYTES : null;
     }
 }

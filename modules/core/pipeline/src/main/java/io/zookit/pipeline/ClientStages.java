@@ -24,6 +24,7 @@ import io.zookit.pipeline.limits.RateLimits;
 import io.zookit.pipeline.limits.RateReport;
 import io.zookit.pipeline.limits.TokenBucket;
 import io.zookit.pipeline.memory.MemoryShedder;
+import io.zookit.pipeline.memory.PoolDemand;
 import io.zookit.pipeline.prepare.AdmissionControl;
 import io.zookit.pipeline.prepare.ConnectHandler;
 import io.zookit.pipeline.prepare.PrepareStage;
@@ -144,7 +145,16 @@ final class ClientStages {
         HandshakeTimeouts handshakes = new HandshakeTimeouts(
                 accept.accepted(), options.handshakeTimeoutMillis(), commandRunner::isResponding, server.statistics());
         ClosedConnections closed = new ClosedConnections(
-                server, accept, handshakes, runQueue, conditions, state.sessions, replies.unread(), memory);
+                server,
+                accept,
+                handshakes,
+                runQueue,
+                conditions,
+                state.sessions,
+                replies.unread(),
+                memory,
+                state.responses,
+                retention::isWaiting);
         intake = new RequestIntake(server, ring, decode, runQueue, scheduler, commandRunner, state.tracker, closed);
 
         slowClients =
@@ -156,6 +166,7 @@ final class ClientStages {
                 state.relays,
                 tickets,
                 state.heap,
+                new PoolDemand(server.state(), memory, accept.connections(), state.voterBudgets::withhold),
                 new MemoryShedder(
                         memory,
                         accept.connections(),

@@ -106,6 +106,7 @@ public final class Pipeline implements AutoCloseable {
         long startMillis = parts.clock().monotonicMillis();
         this.view = new StateView(
                 server.state(),
+                stages.memory,
                 () -> stages.forwarder.waiting() + stages.pendingConnects.size(),
                 member == null ? () -> startMillis : member.roles::sinceMillis);
         PipelineFacts facts = new PipelineFacts(
@@ -275,6 +276,16 @@ public final class Pipeline implements AutoCloseable {
                 throw late;
             }
         }
+    }
+
+    /**
+     * Describes the data limit of another voter that would override the one in the given options.
+     *
+     * @throws ServerBusyException if the state thread does not respond in time
+     */
+    public Optional<String> lowerDataLimit(PipelineOptions options) {
+        return inspection.callOnStateThread(
+                () -> stages.voterBudgets.lowerLimit(options.limits().sizes().heap()));
     }
 
     private void publishClientAddresses() {

@@ -259,13 +259,13 @@ final class StateStages {
         txnFactory.limits(requestLimits);
     }
 
-    private static RequestLimits requestLimits(Limits limits, LimitViolations violations) {
+    private RequestLimits requestLimits(Limits limits, LimitViolations violations) {
         SizeLimits sizes = limits.sizes();
         return new RequestLimits(
                 limits.watchesPerConnection(),
                 limits.ephemeralsPerSession(),
                 limits.enforceQuota(),
-                new WatchLimits(sizes.watchBytesPerConnection(), sizes.watchBytes()),
+                new WatchLimits(sizes.watchBytesPerConnection(), sizes.watchBytes(), () -> heap.watchBytesMax()),
                 new MultiReadLimits(sizes.multiReadOps(), sizes.multiReadBytes()),
                 violations);
     }

@@ -1,5 +1,6 @@
 package io.zookit.pipeline;
 
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.tree.DataTree;
 import java.util.Set;
@@ -10,10 +11,12 @@ import java.util.function.LongSupplier;
 /** Exposes a server's state to simulation tests. Use it only while the simulated pipeline is paused between steps. */
 public final class StateView {
     private final ReplicaState state;
+    private final MemoryAccount memory;
     private final IntSupplier waiting;
     private final LongSupplier roleSinceMillis;
 
-    StateView(ReplicaState state, IntSupplier waiting, LongSupplier roleSinceMillis) {
+    StateView(ReplicaState state, MemoryAccount memory, IntSupplier waiting, LongSupplier roleSinceMillis) {
+        this.memory = memory;
         this.state = state;
         this.waiting = waiting;
         this.roleSinceMillis = roleSinceMillis;
@@ -51,5 +54,9 @@ public final class StateView {
     /** Returns the number of registered watches. */
     public long watches() {
         return state.watches().watchCount();
+    }
+
+    public MemoryAccount memory() {
+        return memory;
     }
 }

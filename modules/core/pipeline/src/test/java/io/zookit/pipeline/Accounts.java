@@ -2,6 +2,7 @@ package io.zookit.pipeline;
 
 import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.MemoryLimits;
@@ -12,7 +13,8 @@ public final class Accounts {
     private Accounts() {}
 
     public static MemoryAccount of(long requestBytes, long outputBytes) {
-        return new MemoryAccount(new MemoryLimits(0, requestBytes, Limits.SMALL_REQUEST_BYTES, outputBytes, false));
+        return new MemoryAccount(new MemoryLimits(
+                HeapSettings.NONE.budget(), requestBytes, Limits.SMALL_REQUEST_BYTES, outputBytes, false));
     }
 
     public static MemoryAccount unlimited() {

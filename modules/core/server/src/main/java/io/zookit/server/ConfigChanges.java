@@ -28,6 +28,7 @@ final class ConfigChanges {
             "multiRead.maxOps",
             "multiRead.maxResponseBytes",
             "limits.dataBytes",
+            "limits.ignoreDisconnectedVoters",
             "limits.freeSpaceFloorBytes",
             "limits.refuseWithOperationTimeout",
             "limits.watchesPerConnection",

@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.RateLine;
 import io.zookit.kernel.StorageComparison;
+import io.zookit.kernel.ServerMemory;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
@@ -22,6 +23,7 @@ import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.pipeline.snapshot.RetentionPolicy;
 import io.zookit.pipeline.snapshot.SnapshotPolicy;
+import io.zookit.spi.MemoryBudget;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -38,24 +40,6 @@ final class PipelineSettings {
      */
     private static final long FREE_SPACE_BYTES_MIN = 16L << 20;
 
-    /** By default, responses that clients have not read yet may use up to 1/4 of the heap. */
-    private static final int UNREAD_HEAP_SHARE = 4;
-
-    /** By default, the requests in flight may use 1/32 of the heap. */
-    private static final int REQUEST_HEAP_SHARE = 32;
-
-    /** Cached getChildren responses may use 1/64 of the heap. */
-    private static final int CHILD_LIST_HEAP_SHARE = 64;
-
-    /** By default, watches may use up to 1/4 of the heap. */
-    private static final int WATCH_HEAP_SHARE = 4;
-
-    /**
-     * The history of recent changes may use 1/128 of the heap. That covers many seconds, enough for a client to
-     * reconnect to another server.
-     */
-    private static final int CHANGES_HEAP_SHARE = 128;
-
     /**
      * The minimum time without a leader before read-only mode starts. It is longer than a normal election, so that an
      * election alone does not move clients to read-only mode.
@@ -67,12 +51,14 @@ final class PipelineSettings {
     /** @param machine the process and host information that four-letter commands report */
     static PipelineOptions of(Config config, Machine machine) {
         int requests = powerOfTwo(requestsInFlight(config));
+        Limits limits = limits(config);
+        MemoryBudget budget = limits.sizes().heap().budget();
         return new PipelineOptions(
                 requests,
                 Math.max(REQUESTS_MIN, 2 * requests),
                 config.juteMaxBufferBytes(),
-                requestBytesMax(config),
-                unreadBytesMax(config),
+                requestBytesMax(config, budget),
+                unreadBytesMax(config, budget),
                 config.minSessionTimeoutMillis(),
                 config.maxSessionTimeoutMillis(),
                 whole(config, "nio.sessionlessCnxnTimeout"),
@@ -81,28 +67,26 @@ final class PipelineSettings {
                 config.maxCnxns(),
                 snapshots(config),
                 retention(config),
-                Runtime.getRuntime().maxMemory() / CHANGES_HEAP_SHARE,
+                budget.recentHistoryBytes(),
                 config.skipAcl(),
                 config.extendedTypesEnabled(),
                 config.digestEnabled(),
                 config.reconfigEnabled(),
                 sweep(config),
                 ensemble(config),
-                limits(config),
+                limits,
                 words(config),
                 new ServerDescription(ServerVersion.text(), machine));
     }
 
-    private static long requestBytesMax(Config config) {
+    private static long requestBytesMax(Config config, MemoryBudget budget) {
         long bytes = config.number("largeRequestMaxBytes");
-        return config.entry("largeRequestMaxBytes").isPresent()
-                ? bytes
-                : Math.min(bytes, Runtime.getRuntime().maxMemory() / REQUEST_HEAP_SHARE);
+        return config.entry("largeRequestMaxBytes").isPresent() ? bytes : Math.min(bytes, budget.requestBytes());
     }
 
-    private static long unreadBytesMax(Config config) {
+    private static long unreadBytesMax(Config config, MemoryBudget budget) {
         long set = config.number("limits.unreadAnswerBytes");
-        return set == 0 ? Runtime.getRuntime().maxMemory() / UNREAD_HEAP_SHARE : set;
+        return set == 0 ? budget.outputBytes() : set;
     }
 
     private static int requestsInFlight(Config config) {
@@ -192,28 +176,26 @@ final class PipelineSettings {
                 TrustedGateways.of(config));
     }
 
-    /** Returns the size limits. By default, one connection may use half of the memory for watches. */
     private static SizeLimits sizes(Config config) {
-        long configured = config.number("limits.watchBytes");
-        long total = configured < 0 ? Runtime.getRuntime().maxMemory() / WATCH_HEAP_SHARE : configured;
-        long perConnection = config.number("limits.watchBytesPerConnection");
+        HeapSettings heap = heap(config);
         return new SizeLimits(
-                perConnection < 0 ? total / 2 : perConnection,
-                total,
+                config.number("limits.watchBytesPerConnection"),
+                config.number("limits.watchBytes"),
                 whole(config, "multiRead.maxOps"),
                 config.number("multiRead.maxResponseBytes"),
                 whole(config, "maxGetChildrenResponseCacheSize"),
-                Runtime.getRuntime().maxMemory() / CHILD_LIST_HEAP_SHARE,
-                heap(config));
+                heap.budget().responseCacheBytes(),
+                heap);
     }
 
     private static HeapSettings heap(Config config) {
         ServerHeap heap = ServerHeap.ofThisJvm();
         return new HeapSettings(
-                heap.maxBytes(),
+                ServerMemory.budget(config),
                 heap.compressedReferences(),
                 heap.regionBytes(),
-                heap.dataLimitBytes(config),
+                config.number("limits.dataBytes"),
+                config.flag("limits.ignoreDisconnectedVoters"),
                 config.number("limits.unreadAnswerBytes") == 0);
     }
 

@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.zookit.config.Config;
+import io.zookit.kernel.ServerMemory;
+import io.zookit.spi.MemoryBudget;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -12,15 +14,13 @@ import java.lang.management.ManagementFactory;
  * @param regionBytes the size of the garbage collector's regions, or 0 if the heap is contiguous
  */
 public record ServerHeap(long maxBytes, boolean compressedReferences, long regionBytes) {
-    /** The default share of the heap for znodes and sessions. The rest is for watches, requests, responses, snapshots and garbage. */
-    private static final int DATA_PERCENT = 40;
 
     /** The region size assumed for a collector that does not report one: the smallest that G1 uses. */
     private static final long UNKNOWN_REGION_BYTES = 1 << 20;
 
     /** Returns the heap of this JVM. If the JVM does not report its layout, assumes the one in which data takes the most memory. */
     public static ServerHeap ofThisJvm() {
-        long maxBytes = Runtime.getRuntime().maxMemory();
+        long maxBytes = MemoryBudget.ofThisJvm().heapBytes();
         try {
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             if (jvm != null) {
@@ -30,6 +30,12 @@ public record ServerHeap(long maxBytes, boolean compressedReferences, long regio
             // Fall through to the default layout.
         }
         return new ServerHeap(maxBytes, false, UNKNOWN_REGION_BYTES);
+    }
+
+    /** Returns the part of this JVM's heap that a server with the given configuration may use. */
+    public static ServerHeap of(Config config) {
+        ServerHeap jvm = ofThisJvm();
+        return new ServerHeap(ServerMemory.budget(config).heapBytes(), jvm.compressedReferences, jvm.regionBytes);
     }
 
     private static long regionBytes(HotSpotDiagnosticMXBean jvm) {
@@ -48,6 +54,6 @@ public record ServerHeap(long maxBytes, boolean compressedReferences, long regio
     /** Returns the value of {@code limits.dataBytes} for this heap, or 0 if the limit is disabled. */
     public long dataLimitBytes(Config config) {
         long configured = config.number("limits.dataBytes");
-        return configured < 0 ? maxBytes / 100 * DATA_PERCENT : configured;
+        return configured < 0 ? MemoryBudget.of(maxBytes).dataBytes() : configured;
     }
 }

@@ -1,5 +1,6 @@
 package io.zookit.server;
 
+import io.zookit.config.Config;
 import io.zookit.history.DeletedSubtree;
 import io.zookit.history.Deletion;
 import io.zookit.history.History;
@@ -11,6 +12,7 @@ import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
 import io.zookit.history.QueryLimits;
 import io.zookit.model.ErrorCode;
+import io.zookit.kernel.ServerMemory;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.CommandAnswer;
@@ -53,7 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerHistory implements HistoryAccess {
     private static final Logger LOG = LoggerFactory.getLogger(ServerHistory.class);
-    private static final int HEAP_DIVISOR = 32;
+
     private static final long QUERY_SECONDS_MAX = 30;
     private static final long WAIT_SECONDS_MAX = 2;
     private static final int CHECKPOINTS_PER_CLOCK_READ = 1024;
@@ -74,13 +76,14 @@ final class ServerHistory implements HistoryAccess {
 
     private final Path indexDirectory;
     private final ServerClock clock;
-    private final long heapBytesMax = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
+    private final long heapBytesMax;
     private final Semaphore running = new Semaphore(1, true);
 
-    ServerHistory(WatchedServer server, Supplier<StorageArchive> archives, Path dataDirectory, ServerClock clock) {
+    ServerHistory(WatchedServer server, Supplier<StorageArchive> archives, Config config, ServerClock clock) {
+        this.heapBytesMax = ServerMemory.budget(config).historyQueryBytes();
         this.server = server;
         this.archives = archives;
-        this.indexDirectory = dataDirectory.resolve(IndexDirectory.NAME);
+        this.indexDirectory = config.dataDir().resolve(IndexDirectory.NAME);
         this.clock = clock;
     }
 

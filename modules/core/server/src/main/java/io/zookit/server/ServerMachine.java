@@ -9,6 +9,7 @@ import io.zookit.config.Origin;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.StoredData;
 import io.zookit.monitoring.Machine;
+import io.zookit.spi.MemoryBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -51,10 +52,10 @@ final class ServerMachine implements Machine {
     /** A quarter of the unused file descriptors, up to this number, is reserved for files, members and HTTP. */
     private static final int RESERVED_DESCRIPTORS_MAX = 2_048;
 
-    private static final int NEARLY_FULL_PERCENT = 90;
+    private static final int NEARLY_FULL_PERCENT = 92;
 
     private final FullCollections collections =
-            new FullCollections(Runtime.getRuntime().maxMemory() / 100 * NEARLY_FULL_PERCENT);
+            new FullCollections(MemoryBudget.ofThisJvm().heapBytes() / 100 * NEARLY_FULL_PERCENT);
     private final Config config;
     private final Supplier<Config> running;
     private final ServerIdentity identity;

@@ -7,6 +7,7 @@ import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.Machine;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.setup.ConfigReloader;
+import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.metrics.ServerBusyException;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +77,7 @@ final class ServerReloader implements ConfigReloader {
                 .filter(problem -> problem.severity() == Problem.Severity.WARNING)
                 .map(Problem::message)
                 .filter(message -> !errors.contains(message))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         if (!errors.isEmpty()) {
             return new ReloadReport(errors, warnings, List.of(), List.of());
         }
@@ -86,8 +88,10 @@ final class ServerReloader implements ConfigReloader {
         applied.addAll(changes.names(plugins::isReloadable));
         try {
             Runnable replacePlugins = plugins.prepareReload(after);
+            PipelineOptions options = PipelineSettings.of(after, machine);
+            pipeline.lowerDataLimit(options).ifPresent(warnings::add);
             if (!dryRun && !applied.isEmpty()) {
-                pipeline.reload(PipelineSettings.of(after, machine), replacePlugins, sessionId);
+                pipeline.reload(options, replacePlugins, sessionId);
                 running.set(after);
             }
         } catch (SettingException | ServerBusyException refused) {

@@ -196,8 +196,8 @@ public final class ZookitServer implements AutoCloseable {
         // The check pauses inside the storage plugin, which the stall monitor must not report.
         integrity.start(new ThreadWorkers(role -> new NamedThreads(name, role)));
         watched.setDataState(pipeline::dataState);
-        watched.setHistory(new ServerHistory(
-                watched, () -> StorageAdapters.archive(storage), config.dataDir(), surroundings.clock()));
+        watched.setHistory(
+                new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock()));
         watched.serves(pipeline.inspection(), pipeline.state(), transport, new NamedThreads(name, "status"));
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A table also keeps the totals of all descendants, so that no request has to traverse a subtree to count it.
  */
 final class ChildTable {
+    private static final int LARGE_LISTING_BYTES = 1 << 20;
+
     /** The end position of a walk over the pages: one more than the largest hash. */
     static final long END = 1L << NameHash.BITS;
 
@@ -37,6 +39,7 @@ final class ChildTable {
     private int depth;
     private int size;
     private long nameBytes;
+    private boolean isLarge;
 
     /** The table that contains this table's znode, or {@code null} for the children of the root. */
     private final @Nullable ChildTable parent;
@@ -64,6 +67,9 @@ final class ChildTable {
 
     /** Frees the packed leaves and the id of a table that is no longer in the tree. */
     void release() {
+        if (isLarge) {
+            leaves.largeTables.remove(this);
+        }
         for (long position = 0; size > 0 && position < END; position = after(position)) {
             page(position).freeLeaves(leaves);
         }
@@ -93,6 +99,11 @@ final class ChildTable {
     /** Returns the total length of the children's names in UTF-8. */
     long nameBytes() {
         return nameBytes;
+    }
+
+    /** Returns the length of the encoded list of the names. */
+    long listingBytes() {
+        return (long) Integer.BYTES * size + nameBytes;
     }
 
     int size() {
@@ -183,6 +194,10 @@ final class ChildTable {
         }
         size++;
         nameBytes += nameLength;
+        if (!isLarge && listingBytes() >= LARGE_LISTING_BYTES) {
+            isLarge = true;
+            leaves.largeTables.add(this);
+        }
         return page;
     }
 

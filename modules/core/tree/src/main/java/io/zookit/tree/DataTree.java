@@ -120,6 +120,15 @@ public final class DataTree {
         return znodes.heapBytes(layout);
     }
 
+    /** Returns the length of the longest encoded list of children. Lists below a megabyte may count as 0. */
+    public long largestListingBytes() {
+        long bytes = 0;
+        for (ChildTable table : znodes.leaves.largeTables) {
+            bytes = Math.max(bytes, table.listingBytes());
+        }
+        return bytes;
+    }
+
     /** Returns the part of {@link #heapBytes} that is not due to ephemeral and container znodes. Takes constant time. */
     public long persistentHeapBytes(HeapLayout layout) {
         return znodes.heapBytes(layout) - znodes.transientUsage.bytes(layout);

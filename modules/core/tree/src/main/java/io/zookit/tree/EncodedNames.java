@@ -16,7 +16,7 @@ final class EncodedNames {
 
     /** Allocates the arrays for all names of a table. */
     EncodedNames(ChildTable table) {
-        int length = Math.toIntExact((long) Integer.BYTES * table.size() + table.nameBytes());
+        int length = Math.toIntExact(table.listingBytes());
         pieces = new byte[(length - 1) / PIECE_BYTES + 1][];
         for (int i = 0; i < pieces.length; i++) {
             pieces[i] = new byte[Math.min(PIECE_BYTES, length - i * PIECE_BYTES)];

@@ -51,7 +51,7 @@ final class HeapGrowth {
     private static void addIdentity(HeapUsage usage, String path, PendingZnode node, int count) {
         usage.add(Part.CHILD_SLOT, SLOTS_PER_CHILD * count);
         if (node.ephemeralOwner() != EphemeralOwner.PERSISTENT) {
-            usage.addIndexEntry(path, node.isEphemeral(), count);
+            usage.addIndexEntry(path, count);
         }
     }
 

@@ -45,11 +45,7 @@ final class HeapUsage {
         INDEX_ENTRY(64, 96),
         /** The set of one session's ephemeral znodes. */
         SESSION_INDEX(232, 368),
-        /**
-         * The predicted changes to an ephemeral znode and its parent when the owning session closes. A session close
-         * holds these predictions for all of the session's ephemeral znodes at once.
-         */
-        SESSION_CLOSE(384, 512),
+
         ACL(108, 132),
         /** An ACL entry with its id and two strings, without the text of the id. */
         ACL_ENTRY(124, 152);
@@ -136,13 +132,10 @@ final class HeapUsage {
     }
 
     /** Adds the entry of an ephemeral, container or TTL znode in the {@link OwnerIndex}, which holds its full path. */
-    void addIndexEntry(String path, boolean ephemeral, int count) {
-        // Count a second string for an ephemeral znode, because closing its session also copies the parent's path.
-        int strings = ephemeral ? 2 * count : count;
+    void addIndexEntry(String path, int count) {
         add(Part.INDEX_ENTRY, count);
-        add(Part.SESSION_CLOSE, ephemeral ? count : 0);
-        add(Part.STRING, strings);
-        addArray(isLatin1(path) ? path.length() : 2L * path.length(), strings);
+        add(Part.STRING, count);
+        addArray(isLatin1(path) ? path.length() : 2L * path.length(), count);
     }
 
     private static boolean isLatin1(String text) {

@@ -2,6 +2,8 @@ package io.zookit.tree;
 
 import io.zookit.wire.LeafRecord;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,9 @@ final class LeafStore {
     /** Keeps the compiler from removing the reads of {@link #prefetch}. */
     @SuppressWarnings("UnusedVariable")
     private int prefetched;
+
+    /** The child tables whose listing has been large at some time. */
+    final Set<ChildTable> largeTables = new HashSet<>();
 
     LeafStore(NameHash names, AclTable acls, boolean digestEnabled) {
         this.names = names;

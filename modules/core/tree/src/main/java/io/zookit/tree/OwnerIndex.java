@@ -47,7 +47,7 @@ final class OwnerIndex {
         if (owner == EphemeralOwner.PERSISTENT) {
             return;
         }
-        usage.addIndexEntry(path, isSession(owner), 1);
+        usage.addIndexEntry(path, 1);
         if (isSession(owner)) {
             SessionPaths own = ephemerals.computeIfAbsent(owner, session -> new SessionPaths());
             usage.add(HeapUsage.Part.SESSION_INDEX, own.paths.isEmpty() ? 1 : 0);
@@ -63,7 +63,7 @@ final class OwnerIndex {
         if (owner == EphemeralOwner.PERSISTENT) {
             return;
         }
-        usage.addIndexEntry(path, isSession(owner), -1);
+        usage.addIndexEntry(path, -1);
         if (isSession(owner)) {
             SessionPaths own = ephemerals.get(owner);
             if (own != null && own.remove(path)) {

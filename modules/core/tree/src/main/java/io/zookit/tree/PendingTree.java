@@ -67,6 +67,9 @@ public final class PendingTree {
     private long digest;
     private long requiredEpoch;
 
+    /** The newest transaction, if it is a session close whose changes have not been predicted; see {@link #hasDeferredClose}. */
+    private @Nullable TxnHeader deferredClose;
+
     /**
      * Creates a view with no outstanding changes.
      *
@@ -79,7 +82,7 @@ public final class PendingTree {
 
     /** Returns the predicted znode at a path, or {@code null} if it will not exist. */
     public @Nullable PendingZnode find(String path) {
-        rollBackTentative();
+        refresh();
         if (path != lastPath) {
             lastFound = lookUp(path);
             lastPath = path;
@@ -94,7 +97,7 @@ public final class PendingTree {
      * @return the parent, or {@code null} if it will not exist
      */
     public @Nullable PendingZnode findParent(String path) {
-        rollBackTentative();
+        refresh();
         int length = Math.max(path.lastIndexOf('/'), 1);
         if (parentPath.length() != length || !path.startsWith(parentPath)) {
             parentPath = path.substring(0, length);
@@ -122,7 +125,7 @@ public final class PendingTree {
 
     /** Returns a view of the paths that outstanding proposals create, change or delete. */
     public Set<String> changedPaths() {
-        rollBackTentative();
+        refresh();
         return Collections.unmodifiableSet(changed.keySet());
     }
 
@@ -170,7 +173,7 @@ public final class PendingTree {
 
     /** Returns the predicted digest of the tree, or 0 if digests are disabled. */
     public long digest() {
-        rollBackTentative();
+        refresh();
         return changes.size() == 0 ? tree.digest() : digest;
     }
 
@@ -179,7 +182,7 @@ public final class PendingTree {
      * the proposed ones, each group in creation order.
      */
     public List<String> ephemerals(long sessionId) {
-        rollBackTentative();
+        refresh();
         Collection<String> committed = tree.ephemerals(sessionId);
         Collection<String> created = usage.createdEphemerals(sessionId);
         if (created.isEmpty() && (changed.isEmpty() || committed.isEmpty())) {
@@ -193,13 +196,13 @@ public final class PendingTree {
 
     /** Returns the size of {@link #ephemerals} without building the list. */
     public int ephemeralCount(long sessionId) {
-        rollBackTentative();
+        refresh();
         return tree.znodes().owners.ephemeralCount(sessionId) + usage.ephemeralCount(sessionId);
     }
 
     /** Returns the quota that covers a path, whether or not the znode exists, or {@code null} if there is none. */
     public @Nullable QuotaUsage quota(String path) {
-        rollBackTentative();
+        refresh();
         Quotas quotas = tree.znodes().quotas;
         Quotas.Quota quota = quotas.isEmpty() ? null : quotas.covering(path);
         if (quota == null) {
@@ -285,6 +288,31 @@ public final class PendingTree {
         return new Growth(total, persistent, newParents);
     }
 
+    /**
+     * Returns whether the newest transaction closes a session without listing its znodes. Predicting their deletion can
+     * take more memory than the znodes themselves, so it is done only if this view is used before that transaction is
+     * applied. Callers should wait instead.
+     */
+    public boolean hasDeferredClose() {
+        return deferredClose != null;
+    }
+
+    private void dropDeferredClose(long appliedUpTo) {
+        if (deferredClose != null && deferredClose.zxid() <= appliedUpTo) {
+            deferredClose = null;
+        }
+    }
+
+    /** Makes the view show exactly the transactions that were added. */
+    private void refresh() {
+        rollBackTentative();
+        TxnHeader close = deferredClose;
+        if (close != null) {
+            deferredClose = null;
+            predictor.add(close, new Txn.CloseSession(null));
+        }
+    }
+
     private void rollBackTentative() {
         if (tentative != null) {
             tentative = null;
@@ -294,7 +322,7 @@ public final class PendingTree {
 
     /** Returns a mark of the current state, for use with {@link #rollback}. */
     public int mark() {
-        rollBackTentative();
+        refresh();
         return appliedChanges + changes.size();
     }
 
@@ -304,7 +332,7 @@ public final class PendingTree {
      * @param mark a value returned by {@link #mark}
      */
     public void rollback(int mark) {
-        rollBackTentative();
+        refresh();
         clearCaches();
         Check.state(mark() - mark >= 0, "rollback to a mark that is not reached yet");
         ProposedChange change;
@@ -327,6 +355,7 @@ public final class PendingTree {
      */
     public void applied(long zxid) {
         rollBackTentative();
+        dropDeferredClose(zxid);
         clearCaches();
         appliedZxid = Math.max(appliedZxid, zxid);
         ProposedChange oldest = changes.oldest();
@@ -344,6 +373,7 @@ public final class PendingTree {
      * has been replaced.
      */
     public void clear() {
+        deferredClose = null;
         tentative = null;
         clearCaches();
         changed.clear();
@@ -366,8 +396,12 @@ public final class PendingTree {
             tentative = null;
             return;
         }
-        rollBackTentative();
-        predictor.add(header, txn);
+        refresh();
+        if (txn instanceof Txn.CloseSession close && close.paths() == null) {
+            deferredClose = header;
+        } else {
+            predictor.add(header, txn);
+        }
     }
 
     /**
@@ -379,6 +413,7 @@ public final class PendingTree {
      */
     public Outcome apply(TxnHeader header, Txn txn, TreeListener listener) {
         clearCaches();
+        dropDeferredClose(header.zxid());
         return tree.apply(header, txn, listener, changes);
     }
 

@@ -487,7 +487,7 @@ final class ZnodeStore {
         if (node instanceof ZnodeObject object && isTransient(node)) {
             transientUsage.add(Part.ZNODE, count);
             transientUsage.add(Part.DETAILS, count);
-            transientUsage.addIndexEntry(path, node.isEphemeral(), count);
+            transientUsage.addIndexEntry(path, count);
             object.countArrays(transientUsage, count);
             if (node.acl() != Acl.OPEN_UNSAFE) {
                 transientUsage.addAclEstimate(node.sharedAcl.bytes, count);

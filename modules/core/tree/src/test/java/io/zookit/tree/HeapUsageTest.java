@@ -32,7 +32,7 @@ class HeapUsageTest extends DataTreeFixture {
             node.count(usage, 1);
             acls.add(node.acl());
             if (node.ephemeralOwner() != EphemeralOwner.PERSISTENT) {
-                usage.addIndexEntry(path, node.isEphemeral(), 1);
+                usage.addIndexEntry(path, 1);
             }
             node.children(name -> paths.add((path.length() == 1 ? "" : path) + "/" + name));
         }

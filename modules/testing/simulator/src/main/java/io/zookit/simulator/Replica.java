@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
@@ -267,5 +268,9 @@ final class Replica {
     @Override
     public String toString() {
         return "serves as " + role + ", applied " + Zxid.text(reportedZxid) + " of " + Zxid.text(newestZxid);
+    }
+
+    Map<String, Long> transientCharges() {
+        return pipeline.view().memory().transientCharges();
     }
 }

@@ -8,6 +8,7 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.MembershipStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,7 @@ public final class Simulation {
                 checkAvailability();
                 loseMajority();
             }
+            awaitIdleAccounts();
             ledger.checkHistories();
         } catch (Violation violation) {
             throw new SimulationFailure(options, steps, violation);
@@ -242,6 +244,25 @@ public final class Simulation {
             availability.injectFault(members());
             heal();
         }
+    }
+
+    /** Checks that each server has released the memory of all requests (L22). Pings continue, so it may take a moment. */
+    private void awaitIdleAccounts() {
+        for (SimulatedServer server : world.servers) {
+            BooleanSupplier isIdle =
+                    () -> transientCharges(server).values().stream().allMatch(bytes -> bytes == 0);
+            if (!runUntil(isIdle, REST_MICROS_MAX)) {
+                throw new Violation(
+                        "L22", "server " + server.id() + " is idle, but has charged " + transientCharges(server));
+            }
+        }
+    }
+
+    private Map<String, Long> transientCharges(SimulatedServer server) {
+        ServerProcess process = server.process();
+        return process == null || isLeftOut(server)
+                ? Map.of()
+                : process.replica().transientCharges();
     }
 
     /** Returns the servers that are expected to serve. */

@@ -103,11 +103,13 @@ final class CheckConfigCommand implements Callable<Integer> {
             problems.addAll(MigrationNotes.unlessMigrated(config));
         }
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
+            // Scripts parse the standard output.
+            MemoryReport.print(config, Console.require(spec).commandLine().getErr());
             problems.addAll(ListenAddressCheck.run(config));
             compareStorages(new DataLocation(file, config), tools, problems);
             problems.addAll(DataCheck.problems(new DataLocation(file, config), tools));
             if (!skipDataSize) {
-                DataLimitCheck.run(new DataLocation(file, config), ServerHeap.ofThisJvm(), tools)
+                DataLimitCheck.run(new DataLocation(file, config), ServerHeap.of(config), tools)
                         .ifPresent(problems::add);
             }
         }

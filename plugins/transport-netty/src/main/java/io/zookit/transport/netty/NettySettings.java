@@ -1,5 +1,6 @@
 package io.zookit.transport.netty;
 
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.tls.ServerTls;
@@ -36,11 +37,6 @@ record NettySettings(
         int firstByteMillis,
         int handshakesMax) {
     private static final long BYTES_MAX = 1L << 30;
-    /**
-     * The heap size divided by this number is the default budget for partial requests. The heap size is the basis
-     * because it is also the JVM's default limit for direct memory.
-     */
-    private static final int PARTIAL_REQUESTS_SHARE = 4;
 
     private static final String FIRST_BYTE = "ssl.handshakeDetectionTimeoutMillis";
 
@@ -88,7 +84,7 @@ record NettySettings(
         OFF
     }
 
-    static NettySettings read(Settings settings) {
+    static NettySettings read(Settings settings, MemoryBudget memory) {
         int configured = (int) settings.number("threads", 0, 1024);
         int threads =
                 configured > 0 ? configured : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -104,7 +100,7 @@ record NettySettings(
                 settings.flag("tcpKeepAlive"),
                 high,
                 low,
-                partial == 0 ? Runtime.getRuntime().maxMemory() / PARTIAL_REQUESTS_SHARE : partial,
+                partial == 0 ? memory.inputBufferBytes() : partial,
                 settings.number("closeTimeoutMillis", 0, 3_600_000),
                 settings.flag("portUnification"),
                 settings.flag("certReload"),

@@ -24,7 +24,7 @@ public final class NettyTransportProvider implements TransportProvider {
 
     @Override
     public Transport create(PluginContext context) {
-        NettySettings settings = NettySettings.read(context.settings());
+        NettySettings settings = NettySettings.read(context.settings(), context.memoryBudget());
         NettyTransport transport = new NettyTransport(
                 settings,
                 context.threads("transport"),

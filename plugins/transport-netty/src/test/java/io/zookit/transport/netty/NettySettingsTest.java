@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
@@ -25,7 +26,7 @@ class NettySettingsTest {
 
     @Test
     void theDefaultsAreUsable() {
-        NettySettings settings = NettySettings.read(settings(Map.of()));
+        NettySettings settings = read(settings(Map.of()));
         assertTrue(settings.threads() >= 1);
         assertEquals(NettySettings.Polling.AUTO, settings.polling());
         assertEquals(false, settings.tcpKeepAlive());
@@ -41,7 +42,7 @@ class NettySettingsTest {
 
     @Test
     void readsConfiguredValues() {
-        NettySettings settings = NettySettings.read(settings(Map.of(
+        NettySettings settings = read(settings(Map.of(
                 "threads", "3",
                 "nativeTransport", "OFF",
                 "tcpKeepAlive", "true",
@@ -57,14 +58,13 @@ class NettySettingsTest {
 
     @Test
     void unknownPollingModeIsRejected() {
-        assertThrows(SettingException.class, () -> NettySettings.read(settings(Map.of("nativeTransport", "kqueue"))));
+        assertThrows(SettingException.class, () -> read(settings(Map.of("nativeTransport", "kqueue"))));
     }
 
     @Test
     void refusesALowMarkAboveTheHighOne() {
         SettingException failure = assertThrows(
-                SettingException.class,
-                () -> NettySettings.read(settings(Map.of("writeLowBytes", "11", "writeHighBytes", "10"))));
+                SettingException.class, () -> read(settings(Map.of("writeLowBytes", "11", "writeHighBytes", "10"))));
         assertTrue(failure.getMessage().contains("10"), failure.getMessage());
     }
 
@@ -94,5 +94,9 @@ class NettySettingsTest {
 
     private static Settings settings(Map<String, String> given) {
         return PluginUnderTest.settings(NettySettings.DECLARED, given);
+    }
+
+    private static NettySettings read(Settings settings) {
+        return NettySettings.read(settings, MemoryBudget.ofThisJvm());
     }
 }

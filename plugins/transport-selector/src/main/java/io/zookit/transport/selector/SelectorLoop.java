@@ -35,6 +35,8 @@ final class SelectorLoop implements Executor {
 
     /** Large enough to read a client's pipelined requests in one system call. */
     private static final int RECEIVE_BYTES = 64 * 1024;
+
+    private static final int SMALL_RECEIVE_BYTES = 4 * 1024;
     /** Resolution of the close timeout and of the accept pause. */
     private static final long POLL_MILLIS = 20;
     /** Pause after a failed accept, which happens when file descriptors run out. */
@@ -295,7 +297,10 @@ final class SelectorLoop implements Executor {
 
     private void ready(SelectionKey key) {
         if (key.attachment() instanceof SelectorConnection connection) {
-            connection.ready(receiveBuffer.clear());
+            // A connection that the pipeline pauses keeps what was read from it.
+            boolean mayKeepMuch =
+                    keptBytes < settings.partialRequestBytes() / 8 || connection.keptBytes() > RECEIVE_BYTES;
+            connection.ready(receiveBuffer.clear().limit(mayKeepMuch ? RECEIVE_BYTES : SMALL_RECEIVE_BYTES));
             boundKeptBytes();
         } else if (listening != null) {
             accept(listening);

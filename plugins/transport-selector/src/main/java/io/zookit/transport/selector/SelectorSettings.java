@@ -1,5 +1,6 @@
 package io.zookit.transport.selector;
 
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import java.util.List;
@@ -22,11 +23,11 @@ record SelectorSettings(boolean tcpKeepAlive, long closeTimeoutMillis, long part
                     "The total size of partially received requests above which the connection with the most"
                             + " is closed; 0 means a quarter of the heap."));
 
-    static SelectorSettings read(Settings settings) {
+    static SelectorSettings read(Settings settings, MemoryBudget memory) {
         long partial = settings.number("partialRequestBytes", 0, Long.MAX_VALUE);
         return new SelectorSettings(
                 settings.flag("tcpKeepAlive"),
                 settings.number("closeTimeoutMillis", 0, 3_600_000),
-                partial == 0 ? Runtime.getRuntime().maxMemory() / 4 : partial);
+                partial == 0 ? memory.inputBufferBytes() : partial);
     }
 }

@@ -23,6 +23,7 @@ public final class SelectorTransportProvider implements TransportProvider {
 
     @Override
     public Transport create(PluginContext context) {
-        return new SelectorTransport(SelectorSettings.read(context.settings()), context.threads("transport"));
+        return new SelectorTransport(
+                SelectorSettings.read(context.settings(), context.memoryBudget()), context.threads("transport"));
     }
 }

@@ -310,14 +310,16 @@ public final class AcceptStage implements ConnectionHandler {
         @Override
         public void closed() {
             client.markClosed();
-            connections.remove(client);
+            decode.paused().closed(client);
             memory.closeConnection();
             memory.chargeInput(client.memory(), 0);
             placed.gone();
             if (placed.isForwarded()) {
                 forwardedCounts.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
             }
+            // In this order, a role change finds the connection in at least one of the two.
             closedConnections.add(client);
+            connections.remove(client);
             executor.schedule();
         }
     }

@@ -46,6 +46,12 @@ public final class DecodeStage {
     /** The heap of a request in addition to its body. */
     private static final int REQUEST_BYTES = 200;
 
+    /** An extended multiRead above {@code jute.maxbuffer} may take this fraction of the free memory. */
+    private static final int LARGE_READ_SHARE = 16;
+
+    /** The budget for each read of such a request. Decoded reads can then take about twice the budget, however short they are. */
+    private static final int BYTES_PER_READ = 96;
+
     private final RingBuffer<RequestEvent> ring;
     private final Operations operations;
     private final FourLetterCommands commands;
@@ -123,18 +129,17 @@ public final class DecodeStage {
                 // The limit depends on the opcode.
                 return true;
             }
-            if (oversized && !admitOversized(connection, bytes, length)) {
+            if (oversized && !isExtendedMultiRead(connection, bytes, length)) {
+                return tooLong(connection, length);
+            }
+            boolean needsReservation = oversized || length > PausedConnections.UNRESERVED_FRAME_BYTES;
+            if (needsReservation && !reserve(connection, length, bytes.remaining() - LENGTH_BYTES)) {
                 return false;
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
                 return true;
             }
-            if (!memory.admitsRequest(connection.memory(), length, 0)) {
-                limits.exceeded(
-                        Limit.LARGE_REQUEST_BYTES,
-                        () -> connection.peer().remoteAddress()
-                                + ": reading is paused until earlier requests complete");
-                paused.awaitMemory(connection, length);
+            if (!hasMemory(connection, length)) {
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
@@ -143,8 +148,8 @@ public final class DecodeStage {
                 paused.awaitSlot(connection, bytes.position() > start);
                 return false;
             }
-            if (oversized) {
-                paused.largeReads().release(connection);
+            if (needsReservation) {
+                paused.frames(length).release(connection);
             }
             bytes.position(end);
         }
@@ -162,29 +167,56 @@ public final class DecodeStage {
         return pendingCommands;
     }
 
-    /** Returns whether a frame above {@code jute.maxbuffer} may be read now. Otherwise pauses or closes its connection. */
-    private boolean admitOversized(ClientConnection connection, ByteBuffer bytes, int length) {
-        if (length < 0
-                || !connection.input().usesExtendedMultiRead()
-                || bytes.getInt(bytes.position() + LENGTH_BYTES + Integer.BYTES) != OpCode.MULTI_READ.code()) {
-            return tooLong(connection, length);
+    /** Returns whether there is memory to decode a request. Otherwise pauses its connection. */
+    private boolean hasMemory(ClientConnection connection, int length) {
+        if (memory.admitsRequest(connection.memory(), length, 0)) {
+            return true;
         }
-        int bytesMax = paused.largeReads().bytesMax(connection);
-        if (length > bytesMax) {
-            limits.exceeded(
-                    Limit.FRAME_BYTES,
-                    () -> connection.peer().remoteAddress() + " closed: it announced a multiRead of " + length
-                            + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
-            return refuse(connection, "a multiRead of " + length + " bytes");
+        limits.exceeded(
+                Limit.LARGE_REQUEST_BYTES,
+                () -> connection.peer().remoteAddress() + ": reading is paused until earlier requests complete");
+        paused.awaitMemory(connection, length);
+        return false;
+    }
+
+    private static boolean isExtendedMultiRead(ClientConnection connection, ByteBuffer bytes, int length) {
+        return length >= 0
+                && connection.input().usesExtendedMultiRead()
+                && bytes.getInt(bytes.position() + LENGTH_BYTES + Integer.BYTES) == OpCode.MULTI_READ.code();
+    }
+
+    /** Returns whether the rest of a frame may be read now. Otherwise pauses or closes its connection. */
+    private boolean reserve(ClientConnection connection, int length, int receivedBytes) {
+        FrameReservations frames = paused.frames(length);
+        if (!frames.isReserved(connection)) {
+            long bytesMax = length > frameBytesMax ? largeReadBytesMax() : memory.frameBytesMax();
+            if (length > bytesMax) {
+                limits.exceeded(
+                        Limit.FRAME_BYTES,
+                        () -> connection.peer().remoteAddress() + " closed: it announced a request of " + length
+                                + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
+                return refuse(connection, "a request of " + length + " bytes");
+            }
+            if (receivedBytes >= length) {
+                return true;
+            }
+            // A connection must not hold a reservation while it waits for its own earlier requests.
+            if (connection.memory().requestBytes() > 0 && !hasMemory(connection, length)) {
+                return false;
+            }
         }
-        return paused.largeReads().reserve(connection, length, bytes.remaining() - LENGTH_BYTES);
+        return frames.reserve(connection, length, receivedBytes);
+    }
+
+    private int largeReadBytesMax() {
+        return (int) (Math.min(Integer.MAX_VALUE, memory.freeBytes()) / LARGE_READ_SHARE);
     }
 
     private @Nullable Operation<?> operation(ClientConnection connection, int code, int length) {
         if (length <= frameBytesMax) {
             return connection.input().usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
         }
-        int readsMax = paused.largeReads().readsMax();
+        int readsMax = largeReadBytesMax() / BYTES_PER_READ;
         return operations.boundedMultiRead(
                 readsMax,
                 () -> limits.exceeded(

@@ -8,12 +8,18 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The connections that are not read because the request ring is full or their next request has no memory. Transport
  * threads add connections, and the state thread resumes them.
  */
 public final class PausedConnections {
+
+    /** A frame up to this length needs no reservation, because one read of the transport can hold as much. */
+    static final int UNRESERVED_FRAME_BYTES = 8 << 10;
+
+    private static final int MEDIUM_FRAME_BYTES = 64 << 10;
 
     /** A connection that waits for memory, and the length of its next request. */
     private record Waiter(ClientConnection connection, int length) {}
@@ -25,16 +31,27 @@ public final class PausedConnections {
 
     private final Queue<ClientConnection> withSomeSlots = new ConcurrentLinkedQueue<>();
     private final Queue<Waiter> withoutMemory = new ConcurrentLinkedQueue<>();
-    private final LargeReadAdmission largeReads;
+
+    // Separate queues keep medium frames from waiting behind large ones.
+    private final FrameReservations mediumFrames;
+    private final FrameReservations largeFrames;
+
     private boolean starving;
 
     public PausedConnections(MemoryAccount memory) {
         this.memory = memory;
-        this.largeReads = new LargeReadAdmission(memory);
+        this.mediumFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
+        this.largeFrames = new FrameReservations(memory::arrivingBytesMax);
     }
 
-    LargeReadAdmission largeReads() {
-        return largeReads;
+    /** Returns the reservations for frames of a length. */
+    FrameReservations frames(int length) {
+        return length <= MEDIUM_FRAME_BYTES ? mediumFrames : largeFrames;
+    }
+
+    void closed(ClientConnection connection) {
+        mediumFrames.release(connection);
+        largeFrames.release(connection);
     }
 
     void awaitSlot(ClientConnection connection, boolean gotSome) {
@@ -52,7 +69,10 @@ public final class PausedConnections {
     public void resume() {
         resumeAll(withoutSlot);
         resumeAll(withSomeSlots);
-        largeReads.admitWaiting().forEach(PausedConnections::resume);
+        if (anyWaitsForFrame()) {
+            mediumFrames.admitWaiting().forEach(PausedConnections::resume);
+            largeFrames.admitWaiting().forEach(PausedConnections::resume);
+        }
         starving = false;
         if (!withoutMemory.isEmpty()) {
             resumeWithMemory();
@@ -96,20 +116,26 @@ public final class PausedConnections {
 
     /** Returns whether any connection waits for memory. */
     public boolean anyWaitsForMemory() {
-        return !withoutMemory.isEmpty() || !largeReads.waiting().isEmpty();
+        return !withoutMemory.isEmpty() || anyWaitsForFrame();
+    }
+
+    private boolean anyWaitsForFrame() {
+        return mediumFrames.hasWaiters() || largeFrames.hasWaiters();
     }
 
     /** Calls a consumer for each connection that waits for memory. */
     public void forEachWaitingForMemory(Consumer<ClientConnection> consumer) {
         withoutMemory.forEach(waiter -> consumer.accept(waiter.connection()));
-        largeReads.waiting().forEach(consumer);
+        mediumFrames.waiting().forEach(consumer);
+        largeFrames.waiting().forEach(consumer);
     }
 
     /**
-     * Returns the connections that have stalled in a large read for the given number of calls, while others waited for
+     * Returns the connections that have stalled in a frame for the given number of calls, while others waited for
      * their memory. Counting calls keeps a pause of the server from being mistaken for an idle client.
      */
-    public List<ClientConnection> stalledInLargeRead(int checks) {
-        return largeReads.stalled(checks);
+    public List<ClientConnection> stalledInFrame(int checks) {
+        return Stream.concat(mediumFrames.stalled(checks).stream(), largeFrames.stalled(checks).stream())
+                .toList();
     }
 }

@@ -7,13 +7,19 @@ import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.prepare.StartConditions;
+import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.state.ServerContext;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
 
 /**
- * Cleans up after closed connections. One that still has queued requests keeps its session until they have started.
+ * Releases everything that is charged to a closed connection. One that still has queued requests keeps its session
+ * until they have started. Started requests stay charged until they complete, or until an election interrupts them,
+ * because nobody retries the requests of a closed connection.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -26,10 +32,19 @@ public final class ClosedConnections {
     private final SessionLifecycle sessions;
     private final OutboundBufferTracker unread;
     private final MemoryAccount memory;
+    private final ResponseSequencer responses;
+    private final BooleanSupplier waitsForLeader;
 
-    /** The closed connections that still have requests to start. */
-    private final Set<ClientConnection> closing = new HashSet<>();
+    /** The closed connections that still have requests to start, and whether an election has interrupted each. */
+    private final Map<ClientConnection, Boolean> closing = new HashMap<>();
 
+    /** The closed connections whose started requests may not have completed, oldest first. */
+    private final Queue<ClientConnection> completing = new ArrayDeque<>();
+
+    private int term;
+    private boolean wasElecting;
+
+    /** @param waitsForLeader whether clients are being kept until an election ends */
     public ClosedConnections(
             ServerContext server,
             AcceptStage accept,
@@ -38,7 +53,9 @@ public final class ClosedConnections {
             StartConditions conditions,
             SessionLifecycle sessions,
             OutboundBufferTracker unread,
-            MemoryAccount memory) {
+            MemoryAccount memory,
+            ResponseSequencer responses,
+            BooleanSupplier waitsForLeader) {
         this.server = server;
         this.accept = accept;
         this.handshakes = handshakes;
@@ -47,6 +64,9 @@ public final class ClosedConnections {
         this.sessions = sessions;
         this.unread = unread;
         this.memory = memory;
+        this.responses = responses;
+        this.waitsForLeader = waitsForLeader;
+        this.term = server.role().term();
     }
 
     void poll() {
@@ -59,15 +79,30 @@ public final class ClosedConnections {
             if (closed.queue().isEmpty()) {
                 remove(closed);
             } else {
-                closing.add(closed);
+                closing.put(closed, false);
                 runQueue.wake(closed);
             }
+        }
+        boolean electing = !server.role().serves() || waitsForLeader.getAsBoolean();
+        if (!server.role().isStandalone()
+                && (electing || wasElecting || term != server.role().term())) {
+            closing.replaceAll((connection, interrupted) -> true);
+            completing.forEach(responses::abandon);
+        }
+        wasElecting = electing;
+        term = server.role().term();
+        while (!completing.isEmpty() && completing.element().waitingCount() == 0) {
+            completing.remove();
         }
     }
 
     void removeIfClosing(ClientConnection connection) {
-        if (closing.remove(connection)) {
+        Boolean interrupted = closing.remove(connection);
+        if (interrupted != null) {
             remove(connection);
+            if (interrupted) {
+                responses.abandon(connection);
+            }
         }
     }
 
@@ -75,5 +110,8 @@ public final class ClosedConnections {
         conditions.remove(closed);
         closed.releaseIdentitiesIfUnused(memory);
         sessions.disconnected(closed);
+        if (closed.waitingCount() > 0) {
+            completing.add(closed);
+        }
     }
 }

@@ -71,8 +71,8 @@ public final class SlowClients implements TimedTask {
             paused.forEachWaitingForMemory(sessions::markActive);
             checkReaders(nowMillis);
             checkStarvation(nowMillis);
-            for (ClientConnection stalled : paused.stalledInLargeRead(STARVATION_MILLIS / CHECK_INTERVAL_MILLIS)) {
-                close(stalled, "the client has stalled in a large multiRead, and others wait for its memory");
+            for (ClientConnection stalled : paused.stalledInFrame(STARVATION_MILLIS / CHECK_INTERVAL_MILLIS)) {
+                close(stalled, "the client has stalled in a partial request, and others wait for its memory");
             }
         }
     }

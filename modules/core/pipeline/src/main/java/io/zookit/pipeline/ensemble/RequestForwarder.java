@@ -272,12 +272,6 @@ public final class RequestForwarder {
 
     /** Discards the pending syncs when the role ends. */
     public void end() {
-        for (InFlight sync : syncs) {
-            ClientConnection connection = sync.connection();
-            if (connection != null && (connection.isClosed() || connection.isAbandoned())) {
-                responses.abandon(connection);
-            }
-        }
         syncs.clear();
         afterFirstSync = null;
     }

@@ -34,8 +34,6 @@ final class SnapshotRestorer {
     private static final int COMPARISONS_PER_TASK = 2_000;
     /** The maximum number of passes. One pass restores, one verifies, and the others undo concurrent client writes. */
     private static final int PASSES_MAX = 5;
-    /** The fraction of the heap that the current and the restored tree may use together. */
-    private static final double HEAP_SHARE = 0.8;
 
     private final Inspection inspection;
     private final PipelineFacts facts;
@@ -79,7 +77,7 @@ final class SnapshotRestorer {
      */
     private long snapshotBytesMax() {
         long used = facts.heap().usedBytes();
-        long heap = (long) (Runtime.getRuntime().maxMemory() * HEAP_SHARE);
+        long heap = used + facts.heap().account().freeBytes();
         long fits = Math.min(heap - used, heap / 2);
         return Math.min(fits - used, facts.heap().headroomBytes()) + used;
     }

@@ -1,13 +1,17 @@
 package io.zookit.pipeline.limits;
 
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.spi.MemoryBudget;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Accounts for the heap of a server, and derives all limits on client memory from what is still free.
  *
  * <p>The data, the watches and the connections with their identities are <em>resident</em>: they stay until a client
- * removes them. What they leave of the heap is <em>free</em>, and is shared by three kinds of buffers: requests,
+ * removes them. They share the pool of the {@link MemoryBudget}. The rest of the pool and the request reserve are
+ * <em>free</em>, and are shared by three kinds of buffers: requests,
  * proposals and output. Each kind has its own limit, because a request can be released only if there is memory for its
  * proposal and its response. Plugins charge what they hold on behalf of clients, which reduces the free memory.
  *
@@ -16,14 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemoryAccount {
 
-    /** The part of the heap that this account divides. The rest is for caches, the consensus and garbage. */
-    private static final double ACCOUNTED_PART = 13.0 / 16;
-
-    /** Clients may use this part of the heap even if the data exceeds its limit, so that they can delete data. */
-    private static final double FREE_PART_MIN = 3.0 / 32;
-
     /** The heap of an idle connection, including the state of the transport. */
-    private static final int CONNECTION_BYTES = 2_048;
+    public static final int CONNECTION_BYTES = 2_048;
 
     /** A request up to this length is always admitted if it is the only one of its connection. */
     private static final int TINY_REQUEST_BYTES = 256;
@@ -32,6 +30,12 @@ public final class MemoryAccount {
     private static final int ORDINARY_IDENTITY_BYTES = 4_096;
 
     private static final int PROPOSAL_BYTES_MIN = 1 << 20;
+
+    /** The number of copies of a write that a member holds while it receives, forwards, logs and applies that write. */
+    private static final int WRITE_COPIES = 4;
+
+    /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
+    private static final int FRAME_BYTES_MIN = 2 << 20;
 
     /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
     private static final long RESPONSE_BYTES_MAX = 1L << 30;
@@ -68,8 +72,8 @@ public final class MemoryAccount {
     private volatile long connectionBytesMax;
     private volatile long requestBytesMax;
     private volatile long pluginBytesMax;
+    private volatile long freeBytes;
     private long outputBytesMax;
-    private long freeBytes;
 
     public MemoryAccount(MemoryLimits limits) {
         this.limits = limits;
@@ -91,38 +95,64 @@ public final class MemoryAccount {
 
     private void divide() {
         MemoryLimits now = limits;
-        if (now.heapBytes() == 0) {
-            freeBytes = Long.MAX_VALUE / 4;
-            connectionBytesMax = Long.MAX_VALUE;
-            pluginBytesMax = Long.MAX_VALUE;
-        } else {
-            long floor = (long) (now.heapBytes() * FREE_PART_MIN);
-            long available = clientBytesMax() - residentClientBytes() - forwardedBytes;
-            freeBytes = Math.max(floor, available - pluginBytes.get());
-            pluginBytesMax = Math.max(floor, available - requestBytes() - proposalBytes - outputBytes) / 3;
-            connectionBytesMax = Math.max(floor, clientBytesMax() - floor - watchBytes - identityBytes);
-        }
+        MemoryBudget budget = now.budget();
+        long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
+        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes();
+        available = Math.max(floor, available) - forwardedBytes;
+        freeBytes = Math.max(floor / 2, available - pluginBytes.get());
+        pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
+        connectionBytesMax = Math.max(budget.clientReserveBytes(), clientBytesMax() - watchBytes - identityBytes);
         requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
         outputBytesMax = now.scalesOutput() ? Math.min(now.outputBytes(), freeBytes / 3) : now.outputBytes();
     }
 
     private long clientBytesMax() {
-        long heap = limits.heapBytes();
-        return Math.max((long) (2 * heap * FREE_PART_MIN), (long) (heap * ACCOUNTED_PART) - dataBytes);
+        MemoryBudget budget = limits.budget();
+        return Math.max(0, budget.poolBytes() - dataBytes) + budget.clientReserveBytes();
     }
 
-    private long residentClientBytes() {
+    public MemoryBudget budget() {
+        return limits.budget();
+    }
+
+    /** Returns the memory that the data and the connections leave for all watches. */
+    public long watchBytesMax() {
+        return Math.max(budget().clientReserveBytes() / 2, clientBytesMax() - connectionBytes.get() - identityBytes);
+    }
+
+    /** Returns the memory that is not resident. Thread-safe. */
+    public long freeBytes() {
+        return freeBytes;
+    }
+
+    /** Returns the memory of the watches and the connections. */
+    public long residentClientBytes() {
         return watchBytes + connectionBytes.get() + identityBytes + inputBytes.get();
     }
 
     /** Returns by how much the watches and connections exceed what the data leaves; 0 or less if they fit. */
     public long residentExcessBytes() {
-        return limits.heapBytes() == 0 ? 0 : residentClientBytes() - clientBytesMax();
+        return residentClientBytes() - inputBytes.get() - clientBytesMax();
     }
 
     /** Returns all memory that is charged to clients. */
     public long clientBytes() {
         return residentClientBytes() + requestBytes() + forwardedBytes + proposalBytes + outputBytes;
+    }
+
+    /** Returns the charges that exist only while requests are in progress. They are 0 on an idle server. */
+    public Map<String, Long> transientCharges() {
+        return new TreeMap<>(Map.of(
+                "input",
+                inputBytes.get(),
+                "requests",
+                requestBytes(),
+                "forwarded",
+                forwardedBytes,
+                "proposals",
+                proposalBytes,
+                "output",
+                outputBytes));
     }
 
     /** Returns the memory of the data and of all clients. */
@@ -132,7 +162,7 @@ public final class MemoryAccount {
 
     /** Returns the heap that a snapshot in progress may retain. */
     public long snapshotBytesMax() {
-        return freeBytes / 4;
+        return freeBytes / 3;
     }
 
     /** Returns the heap that cached responses may take. */
@@ -197,6 +227,17 @@ public final class MemoryAccount {
     }
 
     // ---- requests
+
+    /** Returns the length of the largest frame that the server can process now. */
+    public long frameBytesMax() {
+        long available = freeBytes + inputBytes.get() + budget().replicationBytes();
+        return Math.max(FRAME_BYTES_MIN, Math.min(available / WRITE_COPIES, budget().inputBufferBytes()));
+    }
+
+    /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */
+    public long arrivingBytesMax() {
+        return Math.min(budget().inputBufferBytes() / 3, freeBytes / 4);
+    }
 
     /**
      * Returns whether a connection may decode a request. A connection may use as much as is still unused, so a single
@@ -291,7 +332,7 @@ public final class MemoryAccount {
      * @param divisible whether the client can split the request, in which case the limit for all output applies
      */
     public long responseBytesMax(boolean divisible) {
-        return Math.min(RESPONSE_BYTES_MAX, divisible ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 2));
+        return Math.min(RESPONSE_BYTES_MAX, divisible ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 8 * 5));
     }
 
     /**

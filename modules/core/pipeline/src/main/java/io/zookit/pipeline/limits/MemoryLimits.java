@@ -1,9 +1,11 @@
 package io.zookit.pipeline.limits;
 
+import io.zookit.spi.MemoryBudget;
+
 /**
  * The configured limits within the {@link MemoryAccount}.
  *
- * @param heapBytes the maximum heap size, or 0 if no limit depends on it
+ * @param budget the division of the heap
  * @param requestBytes the memory for requests that have no response yet ({@code largeRequestMaxBytes})
  * @param smallRequestBytes the length up to which a request may use the reserve above {@code requestBytes}
  *     ({@code largeRequestThreshold})
@@ -11,4 +13,4 @@ package io.zookit.pipeline.limits;
  * @param scalesOutput whether {@code outputBytes} is a default, which shrinks as the heap fills
  */
 public record MemoryLimits(
-        long heapBytes, long requestBytes, int smallRequestBytes, long outputBytes, boolean scalesOutput) {}
+        MemoryBudget budget, long requestBytes, int smallRequestBytes, long outputBytes, boolean scalesOutput) {}

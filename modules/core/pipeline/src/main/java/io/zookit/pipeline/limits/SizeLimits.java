@@ -4,8 +4,8 @@ package io.zookit.pipeline.limits;
  * The limits on the memory that requests can make the server allocate. Unless stated otherwise, a value of 0 disables
  * a limit.
  *
- * @param watchBytesPerConnection the memory for the watches of one connection
- * @param watchBytes the memory for the watches of all connections
+ * @param watchBytesPerConnection the memory for the watches of one connection, or -1 for the default
+ * @param watchBytes the memory for the watches of all connections, or -1 for what is left of the pool
  * @param multiReadOps the number of reads in one multiRead
  * @param multiReadBytes the size of the data and child names that one multiRead returns
  * @param childLists the number of cached getChildren responses; 0 disables the cache

@@ -74,18 +74,28 @@ public final class HeapMonitor implements TimedTask {
 
     @Override
     public void run(long nowMillis) {
-        if (nowMillis < nextCheckMillis || heap.heapBytes() == 0) {
+        if (nowMillis < nextCheckMillis) {
             return;
         }
         nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
         long used = usedBytes();
-        memory.update(used + state.history().bytes(), state.watches().bytes());
+        memory.update(used + state.history().bytes(), state.watches().bytes() * watchPercent() / 100);
         snapshotBytesMax.accept(memory.snapshotBytesMax());
         state.childLists().availableBytes(memory.cacheBytesMax());
         long headroom = headroomBytes();
         if (headroom != Long.MAX_VALUE) {
             warn(used, Math.max(0, used + headroom), nowMillis);
         }
+    }
+
+    /** Returns the memory that is available to all watches, as the watch table estimates it. */
+    public long watchBytesMax() {
+        return memory.watchBytesMax() / watchPercent() * 100;
+    }
+
+    /** The watch table assumes compressed references. */
+    private int watchPercent() {
+        return heap.compressedReferences() ? 100 : 150;
     }
 
     private void warn(long used, long limitBytes, long nowMillis) {

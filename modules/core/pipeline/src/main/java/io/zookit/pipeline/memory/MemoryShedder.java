@@ -29,7 +29,7 @@ public final class MemoryShedder implements TimedTask {
     private static final int ERROR_INTERVAL_MILLIS = 10_000;
 
     /** Closing a smaller connection would not free enough to be worth its client's reconnect. */
-    private static final int LARGE_CONNECTION_BYTES = 64 << 10;
+    static final int LARGE_CONNECTION_BYTES = 64 << 10;
 
     /** The last defense tries to free the live heap divided by this number. */
     private static final int LAST_DEFENSE_DIVISOR = 8;
@@ -87,9 +87,12 @@ public final class MemoryShedder implements TimedTask {
     }
 
     private void shed(long wantedBytes) {
+        // Small connections normally lower the data limit instead, but an observer or an explicit limit prevents that.
+        boolean isCritical = memory.residentExcessBytes() > memory.budget().clientReserveBytes();
+        long bytesMin = isCritical ? MemoryAccount.CONNECTION_BYTES : LARGE_CONNECTION_BYTES;
         List<Candidate> largestFirst = connections.stream()
                 .map(each -> new Candidate(each, bytes(each)))
-                .filter(each -> each.bytes() >= LARGE_CONNECTION_BYTES)
+                .filter(each -> each.bytes() >= bytesMin)
                 .sorted(Comparator.comparingLong(Candidate::bytes).reversed())
                 .toList();
         long left = wantedBytes;

@@ -10,9 +10,11 @@ import io.zookit.spi.consensus.MemberReport;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -27,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Ensures that the data fits into the heap of every voter. Each server publishes its own memory limit for data, and
  * enforces the limits of all voters. The limit of a disconnected voter still applies, because that voter must be able
- * to load the data when it rejoins.
+ * to load the data when it rejoins, unless {@code limits.ignoreDisconnectedVoters} is set. A default limit is lowered by
+ * the {@link PoolDemand} of its voter, while that voter is connected.
  *
  * <p>The exception is an <em>undersized</em> voter, whose limit the persistent znodes already exceeded when this server
  * learned of it. Refusing writes cannot protect that voter, so its limit is ignored while the other connected voters
@@ -39,6 +42,8 @@ public final class VoterBudgets implements TimedTask {
     private static final Logger LOG = LoggerFactory.getLogger(VoterBudgets.class);
 
     private static final String LIMIT = "data.limitBytes";
+    private static final String RESERVE = "data.reserveBytes";
+    private static final String WITHHELD = "data.withheldBytes";
     private static final String COMPRESSED = "heap.compressedReferences";
     private static final String REGION = "heap.regionBytes";
 
@@ -51,6 +56,8 @@ public final class VoterBudgets implements TimedTask {
     private final DataLimit limit;
     private final Supplier<@Nullable String> membership;
     private List<Budget> own = List.of();
+    private HeapSettings heap = HeapSettings.NONE;
+    private long withheldBytes;
     private SortedMap<Long, Budget> voters = new TreeMap<>();
 
     /** The voters whose limit the data has exceeded ever since the limit was reported. */
@@ -80,16 +87,51 @@ public final class VoterBudgets implements TimedTask {
 
     /** Enforces and publishes this server's own limit. */
     public void own(HeapSettings heap) {
+        this.heap = heap;
         if (heap.dataBytes() == 0 && !own.isEmpty()) {
             attributes.put(LIMIT, NO_LIMIT);
         }
-        own = heap.dataBytes() == 0 ? List.of() : List.of(new Budget(heap.dataBytes(), heap.layout()));
+        own = heap.dataBytes() == 0 ? List.of() : List.of(budget(heap));
         if (!own.isEmpty()) {
             attributes.put(LIMIT, Long.toString(heap.dataBytes()));
             attributes.put(COMPRESSED, Boolean.toString(heap.compressedReferences()));
             attributes.put(REGION, Long.toString(heap.regionBytes()));
+            attributes.put(RESERVE, Long.toString(own.get(0).reserveBytes()));
+        }
+        withhold(withheldBytes);
+    }
+
+    private static Budget budget(HeapSettings heap) {
+        return heap.isDataPooled()
+                ? new Budget(heap.dataBytes(), heap.layout(), heap.budget().dataReserveBytes())
+                : new Budget(heap.dataBytes(), heap.layout());
+    }
+
+    /** Sets the amount by which this server's limit is lowered, if it is the default one. */
+    public void withhold(long bytes) {
+        withheldBytes = bytes;
+        if (heap.isDataPooled() && bytes != 0) {
+            attributes.put(WITHHELD, Long.toString(bytes));
+        } else {
+            attributes.remove(WITHHELD);
         }
         enforce();
+    }
+
+    /** Describes the limit that would be in effect with the given settings, if that is another voter's lower one. */
+    public Optional<String> lowerLimit(HeapSettings settings) {
+        long ownBytes = settings.dataBytes() == 0 ? Long.MAX_VALUE : settings.dataBytes();
+        return enforcedVoters(settings).stream()
+                .filter(voter -> budgetOf(voter).bytes() < ownBytes)
+                .min(Comparator.comparingLong(
+                                (MemberReport voter) -> budgetOf(voter).bytes())
+                        .thenComparing(MemberReport::connected))
+                .map(voter -> "the data limit in effect is " + budgetOf(voter).bytes() + " bytes, that of server "
+                        + voter.id()
+                        + (voter.connected()
+                                ? ". Raise limits.dataBytes or the heap there too"
+                                : ", which is down. Restart it with a higher limit, or set"
+                                        + " limits.ignoreDisconnectedVoters=true on the other voters and reload them"));
     }
 
     /** Returns the ids of the undersized voters. */
@@ -146,14 +188,32 @@ public final class VoterBudgets implements TimedTask {
     }
 
     private void enforce() {
-        Set<Long> ignored = !undersized.isEmpty() && othersFormQuorum() ? undersized : Set.of();
-        List<Budget> all = new ArrayList<>(ignored.contains(serverId) ? List.of() : own);
-        voters.forEach((id, budget) -> {
-            if (id != serverId && !ignored.contains(id)) {
-                all.add(budget);
-            }
-        });
+        List<Budget> all = new ArrayList<>();
+        if (!isIgnored(serverId)) {
+            own.forEach(budget -> all.add(budget.minus(heap.isDataPooled() ? withheldBytes : 0)));
+        }
+        for (MemberReport voter : enforcedVoters(heap)) {
+            String withheld = voter.attributes().getOrDefault(WITHHELD, "");
+            boolean applies = voter.connected() && withheld.matches("[0-9]{1,18}");
+            all.add(budgetOf(voter).minus(applies ? Long.parseLong(withheld) : 0));
+        }
         limit.budgets(all);
+    }
+
+    /** Returns the other voters whose limits apply. */
+    private List<MemberReport> enforcedVoters(HeapSettings settings) {
+        return attributes.reports().stream()
+                .filter(member -> member.id() != serverId && voters.containsKey(member.id()) && !isIgnored(member.id()))
+                .filter(member -> member.connected() || !settings.ignoresDisconnectedVoters())
+                .toList();
+    }
+
+    private Budget budgetOf(MemberReport voter) {
+        return Objects.requireNonNull(voters.get(voter.id()));
+    }
+
+    private boolean isIgnored(long id) {
+        return undersized.contains(id) && othersFormQuorum();
     }
 
     private boolean othersFormQuorum() {
@@ -175,7 +235,13 @@ public final class VoterBudgets implements TimedTask {
                     HeapLayout layout = new HeapLayout(
                             Boolean.parseBoolean(values.get(COMPRESSED)),
                             Long.parseLong(values.getOrDefault(REGION, "0")));
-                    all.put(member.id(), new Budget(Long.parseLong(values.get(LIMIT)), layout));
+                    long bytes = Long.parseLong(values.get(LIMIT));
+                    String reserve = values.get(RESERVE);
+                    all.put(
+                            member.id(),
+                            reserve == null
+                                    ? new Budget(bytes, layout)
+                                    : new Budget(bytes, layout, Long.parseLong(reserve)));
                 } catch (NumberFormatException invalid) {
                     LOG.warn(
                             "Server {} reported an invalid data limit (limits.dataBytes); ignoring the value",

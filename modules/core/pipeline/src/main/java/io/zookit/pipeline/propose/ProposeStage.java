@@ -88,7 +88,9 @@ public final class ProposeStage {
         PendingTree pending = state.pending();
         pending.add(header, txn);
         record.clear();
-        TxnCodec.write(record, header, txn, digest && !(txn instanceof Txn.Rejected) ? pending.digest() : null);
+        // The format has no digest for a session close without a list.
+        boolean hasDigest = digest && !(txn instanceof Txn.Rejected) && !pending.hasDeferredClose();
+        TxnCodec.write(record, header, txn, hasDigest ? pending.digest() : null);
         InFlight write = InFlight.write(connection, request, header, txn);
         proposals.add(write, record.size());
         if (connection != null) {

@@ -108,6 +108,11 @@ public final class ConnectionRetention implements TimedTask {
         outageShared = shared;
     }
 
+    /** Returns whether any connection may be waiting for a leader. */
+    public boolean isWaiting() {
+        return nextDeadlineMillis(0) != NOT_WAITING;
+    }
+
     /** Starts or restarts the wait for a leader. */
     public void startWait(long nowMillis) {
         waitStartMillis = nowMillis;

@@ -67,6 +67,6 @@ public record PipelineOptions(
     public MemoryLimits memory() {
         HeapSettings heap = limits.sizes().heap();
         return new MemoryLimits(
-                heap.heapBytes(), bytesInFlightMax, limits.largeRequestBytes(), unreadBytesMax, heap.scalesResponses());
+                heap.budget(), bytesInFlightMax, limits.largeRequestBytes(), unreadBytesMax, heap.scalesResponses());
     }
 }

@@ -76,7 +76,7 @@ public final class OutstandingProposals {
             // The leader limits its proposals. They must not keep this server's clients from writing.
             return !paused && forwarded < limit;
         }
-        return (!paused && proposed.size() + forwarded < limit && memory.admitsProposal(priority)) || !role.serves();
+        return (!paused && proposed.size() + forwarded < limit && hasMemory(priority)) || !role.serves();
     }
 
     /** Returns the number of credits that the leader may give to learners in one cycle: half of the unused ones. */
@@ -98,7 +98,11 @@ public final class OutstandingProposals {
      * released.
      */
     public boolean hasCreditForRemoval() {
-        return proposed.size() + forwarded < creditsMax && memory.admitsProposal(Priority.REMOVAL);
+        return proposed.size() + forwarded < creditsMax && hasMemory(Priority.REMOVAL);
+    }
+
+    private boolean hasMemory(Priority priority) {
+        return memory.admitsProposal(priority) && !state.pending().hasDeferredClose();
     }
 
     /**
@@ -152,8 +156,8 @@ public final class OutstandingProposals {
      * @param recordBytes the size of its log record
      */
     public void add(InFlight write, int recordBytes) {
-        int ephemerals = write.txn() instanceof Txn.CloseSession && role.leads()
-                ? state.tree().ephemerals(write.header().sessionId()).size()
+        int ephemerals = write.txn() instanceof Txn.CloseSession close && close.paths() != null && role.leads()
+                ? close.paths().size()
                 : 0;
         add(write, recordBytes, TxnBytes.of(write.txn(), recordBytes, ephemerals));
     }

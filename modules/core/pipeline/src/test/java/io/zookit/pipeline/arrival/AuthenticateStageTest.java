@@ -21,6 +21,7 @@ import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.MemoryLimits;
 import io.zookit.pipeline.schedule.StateExecutor;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthStep;
@@ -49,7 +50,8 @@ class AuthenticateStageTest {
     private final BlockingQueue<AuthVerdict> verdicts = new LinkedBlockingQueue<>();
     private final StateExecutor executor = new StateExecutor(this::takeVerdicts, Runnable::run);
     private final ReplyStage replies = Accounts.replies();
-    private final MemoryAccount memory = new MemoryAccount(new MemoryLimits(64 << 20, 1 << 20, 4_096, 1 << 20, true));
+    private final MemoryAccount memory =
+            new MemoryAccount(new MemoryLimits(MemoryBudget.of(64 << 20), 1 << 20, 4_096, 1 << 20, true));
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
     private final CountDownLatch released = new CountDownLatch(1);

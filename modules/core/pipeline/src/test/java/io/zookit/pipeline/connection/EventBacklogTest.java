@@ -10,6 +10,7 @@ import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.Xid;
@@ -103,7 +104,7 @@ class EventBacklogTest {
 
     @Test
     void theWatcherThatIsFurthestBehindIsClosedWhenMemoryIsExhausted() {
-        memory.limits(new MemoryLimits(8 * MEGABYTE, MEGABYTE, 1, MEGABYTE, true));
+        memory.limits(new MemoryLimits(MemoryBudget.of(8 * MEGABYTE), MEGABYTE, 1, MEGABYTE, true));
         Watcher stuck = new Watcher();
         Watcher steady = new Watcher();
         for (int i = 0; i < 10_000; i++) {

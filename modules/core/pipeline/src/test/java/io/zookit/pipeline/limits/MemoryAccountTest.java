@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.spi.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
 class MemoryAccountTest {
     private static final long MEGABYTE = 1 << 20;
     private static final long HEAP = 256 * MEGABYTE;
 
-    private final MemoryAccount memory = new MemoryAccount(new MemoryLimits(HEAP, 8 * MEGABYTE, 4_096, HEAP / 4, true));
+    private final MemoryAccount memory =
+            new MemoryAccount(new MemoryLimits(MemoryBudget.of(HEAP), 8 * MEGABYTE, 4_096, HEAP / 4, true));
 
     private ConnectionMemory fill(int length) {
         ConnectionMemory owner = new ConnectionMemory();
@@ -91,7 +93,7 @@ class MemoryAccountTest {
 
     @Test
     void aResponseAlwaysFitsAFrame() {
-        memory.limits(new MemoryLimits(1L << 38, MEGABYTE, 1, 1L << 36, true));
+        memory.limits(new MemoryLimits(MemoryBudget.of(1L << 38), MEGABYTE, 1, 1L << 36, true));
         assertEquals(1L << 30, memory.responseBytesMax(false));
     }
 }

@@ -8,6 +8,7 @@ import io.zookit.pipeline.PipelineFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class MemoryShedderTest {
             fixture.violations);
 
     MemoryShedderTest() {
-        memory.limits(new MemoryLimits(64 * MEGABYTE, MEGABYTE, 1, MEGABYTE, true));
+        memory.limits(new MemoryLimits(MemoryBudget.of(64 * MEGABYTE), MEGABYTE, 1, MEGABYTE, true));
     }
 
     private Client withIdentities(int bytes) {

@@ -10,12 +10,14 @@ import io.zookit.operation.DataLimit;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.limits.HeapSettings;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,7 @@ class VoterBudgetsTest {
     }
 
     private static HeapSettings heap(long dataBytes) {
-        return new HeapSettings(1 << 30, true, 0, dataBytes, true);
+        return new HeapSettings(MemoryBudget.of(1 << 30), true, 0, dataBytes, false, true);
     }
 
     private Map<String, String> attributesOf(long dataBytes) {
@@ -127,5 +129,37 @@ class VoterBudgetsTest {
         fixture.role.become(Role.FOLLOWING, 2);
         budgets.run(0);
         assertEquals(LARGE, enforced());
+    }
+
+    @Test
+    void theLimitOfAVoterThatIsDownIsReportedAndCanBeIgnored() {
+        report(true, SMALL);
+        String note = budgets.lowerLimit(heap(LARGE)).orElseThrow();
+        assertTrue(note.contains(SMALL + " bytes, that of server 3, which is down"), note);
+
+        HeapSettings ignoring = new HeapSettings(MemoryBudget.of(1 << 30), true, 0, LARGE, true, true);
+        budgets.own(ignoring);
+        assertEquals(Optional.empty(), budgets.lowerLimit(ignoring));
+        assertEquals(LARGE, enforced());
+    }
+
+    @Test
+    void clientsLowerOnlyADefaultLimit() {
+        budgets.withhold(1_000);
+        assertEquals(LARGE, enforced());
+        budgets.own(heap(-1));
+        assertEquals(heap(-1).dataBytes() - 1_000, enforced());
+    }
+
+    @Test
+    void theClientsOfAVoterCountOnlyWhileItIsConnected() {
+        budgets.own(heap(-1));
+        budgets.withhold(1_000);
+        Map<String, String> crowded = attributes.own();
+        budgets.withhold(0);
+        attributes.reported(List.of(new MemberReport(2, true, true, crowded)));
+        assertEquals(heap(-1).dataBytes() - 1_000, enforced());
+        attributes.reported(List.of(new MemberReport(2, true, false, crowded)));
+        assertEquals(heap(-1).dataBytes(), enforced());
     }
 }

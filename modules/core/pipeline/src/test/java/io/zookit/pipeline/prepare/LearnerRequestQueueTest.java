@@ -9,6 +9,7 @@ import io.zookit.model.Txn;
 import io.zookit.pipeline.PipelineFixture;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.Role;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class LearnerRequestQueueTest {
 
     @BeforeEach
     void forwardMoreThanTheHeap() {
-        fixture.memory.limits(new MemoryLimits(HEAP_BYTES, 1 << 20, 1_024, 1 << 20, true));
+        fixture.memory.limits(new MemoryLimits(MemoryBudget.of(HEAP_BYTES), 1 << 20, 1_024, 1 << 20, true));
         fixture.role.become(Role.LEADING, 1, true);
         fixture.state.sessions().add(SESSION, PipelineFixture.TIMEOUT_MILLIS);
         for (int cxid = 0; cxid <= LARGE_WRITES; cxid++) {

@@ -17,6 +17,7 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.limits.MemoryLimits;
 import io.zookit.pipeline.schedule.StateExecutor;
@@ -52,8 +53,8 @@ class FrameSplitterFuzzTest {
 
     private final RingBuffer<RequestEvent> ring = RingBuffer.createMultiProducer(RequestEvent::new, 1 << 10);
     private final EventPoller<RequestEvent> poller = ring.newPoller();
-    private final MemoryAccount memory =
-            new MemoryAccount(new MemoryLimits(0, Long.MAX_VALUE, FRAME_BYTES_MAX, Long.MAX_VALUE, false));
+    private final MemoryAccount memory = new MemoryAccount(
+            new MemoryLimits(HeapSettings.NONE.budget(), Long.MAX_VALUE, FRAME_BYTES_MAX, Long.MAX_VALUE, false));
     private final StateExecutor executor = new StateExecutor(() -> {}, Runnable::run);
     private final AuthenticateStage authenticate =
             new AuthenticateStage(ring, executor, Map.of(), List.of(), ServerClock.system(), 1_000, Thread::new);

@@ -1,0 +1,92 @@
+package io.zookit.pipeline.arrival;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FrameReservationsTest {
+    private final PausedConnections paused = new PausedConnections(
+            new MemoryAccount(new MemoryLimits(MemoryBudget.of(256 << 20), 1 << 20, 4_096, 1 << 20, true)));
+    private final int length = 30 << 20;
+    private final FrameReservations frames = paused.frames(length);
+    private final ClientConnection first = new PipelineFixture.Client().connection;
+    private final ClientConnection second = new PipelineFixture.Client().connection;
+
+    @Test
+    void aClientStallsOnlyIfItSendsTooLittleWhileOthersWait() {
+        assertTrue(frames.reserve(first, length, 8));
+        assertEquals(List.of(), frames.stalled(1), "nobody waits");
+
+        assertFalse(frames.reserve(second, length, 8));
+        first.input().paused(true);
+        assertEquals(List.of(), frames.stalled(1), "the server does not read");
+        first.input().paused(false);
+
+        assertEquals(List.of(), frames.stalled(2));
+        frames.reserve(first, length, 100_000);
+        assertEquals(List.of(), frames.stalled(2));
+        frames.reserve(first, length, 100_001);
+        assertEquals(List.of(first), frames.stalled(2));
+    }
+
+    @Test
+    void aWaitingClientIsAmongThoseWhoseSessionsAreKeptAlive() {
+        frames.reserve(first, length, 8);
+        assertFalse(paused.anyWaitsForMemory());
+        frames.reserve(second, length, 8);
+
+        List<ClientConnection> waiting = new ArrayList<>();
+        paused.forEachWaitingForMemory(waiting::add);
+        assertTrue(paused.anyWaitsForMemory());
+        assertEquals(List.of(second), waiting);
+    }
+
+    @Test
+    void framesAreAdmittedInOrderAndAnOversizedOneAlone() {
+        ClientConnection third = new PipelineFixture.Client().connection;
+        assertTrue(frames.reserve(first, 1 << 20, 8));
+        assertFalse(frames.reserve(second, length, 8));
+        assertFalse(frames.reserve(third, 1 << 20, 8));
+        assertEquals(List.of(), frames.admitWaiting());
+        frames.release(first);
+        assertEquals(List.of(second), frames.admitWaiting());
+        paused.closed(second);
+        assertEquals(List.of(third), frames.admitWaiting());
+        assertFalse(paused.anyWaitsForMemory());
+    }
+
+    @Test
+    void aMediumFrameDoesNotWaitBehindLargeOnes() {
+        frames.reserve(first, length, 8);
+        assertTrue(paused.frames(20_000).reserve(second, 20_000, 8));
+    }
+
+    @Test
+    void theTimeoutShrinksOnlyAfterAClientHasStalled() {
+        frames.reserve(first, length, 8);
+        frames.reserve(second, length, 8);
+        frames.reserve(new PipelineFixture.Client().connection, length, 8);
+        assertEquals(100, checksUntilStalled());
+        first.markClosed();
+        paused.closed(first);
+        paused.resume();
+        assertEquals(51, checksUntilStalled());
+    }
+
+    private int checksUntilStalled() {
+        int checks = 1;
+        while (checks < 1_000 && frames.stalled(100).isEmpty()) {
+            checks++;
+        }
+        return checks;
+    }
+}
