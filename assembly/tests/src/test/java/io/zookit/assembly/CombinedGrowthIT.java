@@ -154,7 +154,7 @@ class CombinedGrowthIT {
     private void fill(Ensemble ensemble) throws Exception {
         try (PipelinedSession session =
                 new PipelinedSession(ensemble.any(random).clientPort()).reading(threads)) {
-            for (int i = 0; i < 7_000; i++) {
+            for (int i = 0; i < 14_000; i++) {
                 session.send(List.of(1, "/fill" + i, new byte[10_000], OPEN, 0));
             }
             session.await();

@@ -256,7 +256,18 @@ final class FaultRun implements AutoCloseable {
             ensemble.assertConsistent("At the end");
         }
         dataFaults.assertNoUnexplainedReports();
+        awaitIdleAccounts();
         return operations;
+    }
+
+    private void awaitIdleAccounts() throws Exception {
+        for (Member member : ensemble.members()) {
+            if (member.lives() && schedule.plan(member).software() == Software.BUILD) {
+                Waiting.until(
+                        () -> member.word("mntr").contains("zk_request_memory_bytes\t0\n"),
+                        () -> "server " + member.id() + " releases the memory of all requests\n" + member.word("mntr"));
+            }
+        }
     }
 
     /** Returns a line for each fault that has changed a member's files, with the member's reaction. */

@@ -50,7 +50,7 @@ class FullHeapIT {
                 }
                 large = fill(client.zk(), "/large-", HUMONGOUS_BYTES);
                 fill(client.zk(), "/rest-", 10_000);
-                assertTrue(large > 60 && large < 100, "values: " + large);
+                assertTrue(large > 140 && large < 176, "values: " + large);
                 assertOnlyGrowthIsRefused(client.zk());
             }
             assertTrue(metric(ensemble.awaitLeader().word("mntr"), "bytes_before_data_limit") < 2 * MEGABYTE);
@@ -135,6 +135,7 @@ class FullHeapIT {
                         Distribution.built(),
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx128m"),
+                        "limits.dataBytes=60000000",
                         "forceSync=no",
                         "admin.enableServer=true",
                         "admin.serverPort=" + adminPort);
@@ -173,7 +174,7 @@ class FullHeapIT {
         try (Server server = Server.start(
                         distribution, directory, heap, "limits.dataBytes=0", "forceSync=no", "snapCount=300");
                 Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
-            for (int i = 0; i < 500; i++) {
+            for (int i = 0; i < 550; i++) {
                 create(client.zk(), "/n" + i, 100_000, CreateMode.PERSISTENT);
             }
             Server.writeConfiguration(directory, server.port());

@@ -71,7 +71,7 @@ public final class MemoryBudget {
 
     /** Returns the heap that remains for requests, responses and snapshots when the pool is full. */
     public long requestReserveBytes() {
-        return Math.max(Math.min(heapBytes * 9 / 32, 24 * MIB), Math.min(heapBytes / 16, 256 * MIB));
+        return Math.max(Math.min(heapBytes * 9 / 32, 24 * MIB), Math.min(heapBytes / 32, 256 * MIB));
     }
 
     /** Returns the heap that znodes, sessions, watches and connections share. */
@@ -81,7 +81,7 @@ public final class MemoryBudget {
 
     /** Returns the part of the pool that is kept for ephemeral znodes. An equal part is kept for sessions. */
     public long dataReserveBytes() {
-        return Math.max(Math.min(heapBytes / 64, 2 * MIB), Math.min(heapBytes / 128, 64 * MIB));
+        return Math.max(Math.min(heapBytes / 64, 2 * MIB), Math.min(heapBytes / 256, 64 * MIB));
     }
 
     /** Returns the part of the request reserve that watches and connections may use when the data fills the pool. */

@@ -37,7 +37,7 @@ class ServerMemoryTest {
     @Test
     void theRequestReserveStopsGrowing() {
         assertEquals(
-                MemoryBudget.of(4L << 30).requestReserveBytes(),
+                MemoryBudget.of(8L << 30).requestReserveBytes(),
                 MemoryBudget.of(32L << 30).requestReserveBytes());
     }
 }

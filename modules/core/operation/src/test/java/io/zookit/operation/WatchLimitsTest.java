@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class WatchLimitsTest {
     private static final long TOTAL = 4 << 20;
 
-    private final WatchLimits budget = new WatchLimits(TOTAL / 2, TOTAL);
+    private WatchLimits budget = new WatchLimits(TOTAL / 2, TOTAL);
     private final WatchTable<Caller> watches = new WatchTable<>(0);
     private int nextPath;
 
@@ -55,5 +55,26 @@ class WatchLimitsTest {
             assertNull(budget.exceededBy(watches, path, WatcherType.DATA, caller));
             watches.addData(path, caller);
         }
+    }
+
+    @Test
+    void oneClientGetsMostOfThePoolButLeavesRoomForOthers() {
+        budget = new WatchLimits(-1, -1, () -> TOTAL);
+        assertEquals(Limit.CONNECTION_WATCH_BYTES, fill(new RecordingCaller()));
+        assertTrue(watches.bytes() > TOTAL * 4 / 5);
+        Caller second = new RecordingCaller();
+        fill(second);
+        assertTrue(watches.bytes(second) > TOTAL / 12);
+        for (int i = 2; i < 60; i++) {
+            fill(new RecordingCaller());
+        }
+        assertNull(budget.exceededBy(watches, "/lock", WatcherType.DATA, new RecordingCaller()));
+    }
+
+    @Test
+    void oneClientGetsHalfOfAnExplicitTotal() {
+        budget = new WatchLimits(-1, TOTAL, () -> 0);
+        assertEquals(Limit.CONNECTION_WATCH_BYTES, fill(new RecordingCaller()));
+        assertEquals(TOTAL / 2.0, watches.bytes(), 200);
     }
 }

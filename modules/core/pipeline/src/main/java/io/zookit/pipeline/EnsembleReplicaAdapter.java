@@ -74,7 +74,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param heapBytes the size of the heap, or 0 if no limit depends on it
+     * @param budget limits the transactions that wait for the state thread
      * @param fatal is notified when the consensus stops permanently
      */
     EnsembleReplicaAdapter(
@@ -82,7 +82,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
             EnsembleStages member,
             SnapshotPreloader preloader,
             ClientPort clients,
-            long heapBytes,
+            MemoryBudget budget,
             FatalErrorHandler fatal) {
         this.stages = stages;
         this.member = member;
@@ -94,8 +94,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         this.clients = clients;
         this.bookkeeping = new BackgroundTasks(stages.parts.workers(), "bookkeeping");
         this.fatal = fatal;
-        this.unchargedBytesMax =
-                heapBytes == 0 ? Long.MAX_VALUE : MemoryBudget.of(heapBytes).replicationBytes() / 4;
+        this.unchargedBytesMax = budget.replicationBytes() / 4;
         this.loggedZxid = stages.proposals.lastZxid();
         stages.snapshots.suspend();
     }

@@ -100,7 +100,7 @@ public final class Pipeline implements AutoCloseable {
         this.replica = member == null
                 ? new StandaloneReplica(stages)
                 : new EnsembleReplicaAdapter(
-                        stages, member, preloader, port, options.memory().heapBytes(), this::fail);
+                        stages, member, preloader, port, options.memory().budget(), this::fail);
         this.cycle = dutyCycle(member);
 
         long startMillis = parts.clock().monotonicMillis();

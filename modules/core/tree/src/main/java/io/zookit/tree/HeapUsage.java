@@ -42,7 +42,7 @@ final class HeapUsage {
         REFERENCE(4, 8),
         STRING(24, 32),
         /** An entry in the index of ephemeral, container or TTL znodes. */
-        INDEX_ENTRY(64, 96),
+        INDEX_ENTRY(56, 88),
         /** The set of one session's ephemeral znodes. */
         SESSION_INDEX(232, 368),
 

@@ -5,8 +5,11 @@ final class WatchBytes {
     /** One watch: its slots in the watcher's set of paths and in the path's set of watchers. */
     static final int WATCH = 20;
 
-    /** One path without its characters: the entry, the string, the index slot and a set of watchers. */
-    private static final int PATH = 128;
+    /** One path without its characters: the entry, the string and the index slot. */
+    private static final int PATH = 88;
+
+    /** The set that a path needs from its second watcher in one mode. */
+    static final int WATCHER_SET = 64;
 
     /** G1 allocates whole regions for an array of this size or more, which can double its footprint. */
     private static final int LARGE_ARRAY = 500_000;

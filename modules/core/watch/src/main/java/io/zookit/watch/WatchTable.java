@@ -64,7 +64,9 @@ public final class WatchTable<W> {
         }
         count(known, watched.tablesOnlyBy(mode, known));
         bytes += WatchBytes.WATCH + (watched.isEmpty() ? watched.bytes : 0);
+        bytes -= watched.setBytes(mode);
         watched.add(mode, known);
+        bytes += watched.setBytes(mode);
         boolean firstOnPath = known.paths.add(watched);
         known.bytes += WatchBytes.WATCH + (firstOnPath ? watched.bytes : 0);
         if (mode == WatchMode.RECURSIVE) {
@@ -102,7 +104,7 @@ public final class WatchTable<W> {
     }
 
     private boolean remove(WatchedPath<W> watched, WatcherEntry<W> known, WatchMode mode) {
-        if (!watched.remove(mode, known)) {
+        if (!removeFromPath(watched, known, mode)) {
             return false;
         }
         if (mode == WatchMode.RECURSIVE) {
@@ -111,6 +113,13 @@ public final class WatchTable<W> {
         removed(watched, known, mode);
         dropIfEmpty(watched);
         return true;
+    }
+
+    private boolean removeFromPath(WatchedPath<W> watched, WatcherEntry<W> known, WatchMode mode) {
+        bytes -= watched.setBytes(mode);
+        boolean removed = watched.remove(mode, known);
+        bytes += watched.setBytes(mode);
+        return removed;
     }
 
     /** Updates the counts and the watcher's entry after one of the watcher's watch modes was removed from a path. */
@@ -152,7 +161,7 @@ public final class WatchTable<W> {
             WatchedPath<W> watched = known.paths.at(slot);
             if (watched != null) {
                 for (WatchMode mode : WatchMode.values()) {
-                    if (watched.remove(mode, known)) {
+                    if (removeFromPath(watched, known, mode)) {
                         bytes -= WatchBytes.WATCH;
                         recursiveCount -= mode == WatchMode.RECURSIVE ? 1 : 0;
                     }
@@ -232,6 +241,7 @@ public final class WatchTable<W> {
             return;
         }
         events.add(all);
+        bytes -= watched.setBytes(mode);
         watched.clear(mode);
         for (int slot = 0; slot < all.slotCount(); slot++) {
             WatcherEntry<W> known = all.at(slot);
@@ -299,11 +309,13 @@ public final class WatchTable<W> {
             return new Cost(whole, whole);
         }
         WatcherEntry<W> known = watchers.get(watcher);
-        if (known == null || !watched.hasAny(known)) {
-            return new Cost((long) WatchBytes.WATCH + watched.bytes, WatchBytes.WATCH);
+        WatchMode mode = WatchMode.of(type);
+        if (known != null && watched.has(mode, known)) {
+            return new Cost(0, 0);
         }
-        long added = watched.has(WatchMode.of(type), known) ? 0 : WatchBytes.WATCH;
-        return new Cost(added, added);
+        long pathBytes = known != null && watched.hasAny(known) ? 0 : watched.bytes;
+        long setBytes = watched.watchers(mode) instanceof WatcherEntry ? WatchBytes.WATCHER_SET : 0;
+        return new Cost(WatchBytes.WATCH + pathBytes, WatchBytes.WATCH + setBytes);
     }
 
     /**

@@ -64,6 +64,11 @@ final class WatchedPath<W> extends Hashed {
         replace(mode, null);
     }
 
+    /** Returns the memory of the set for a mode. A single watcher needs none. */
+    int setBytes(WatchMode mode) {
+        return watchers(mode) instanceof MutableWatcherSet ? WatchBytes.WATCHER_SET : 0;
+    }
+
     boolean isEmpty() {
         return data == null && child == null && persistent == null && recursive == null;
     }

@@ -331,14 +331,25 @@ public final class StoredHistory {
             return first - 1;
         }
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
-        // from the newest snapshot and all records after it, so if this record is the first after that snapshot, no
-        // transaction is missing between the snapshot and the record. Older records that are followed by a gap are
-        // irrelevant.
+        // from the newest snapshot and all records after it, so those are complete even where the log cannot prove it.
         if (snapshots.isEmpty()) {
             return first == storage.log().firstZxid() ? 0 : first;
         }
         long newest = snapshots.get(0);
-        return newest < first && History.follows(first, newest) && next(newest) == first ? newest : first;
+        return newest < first && isReadable(newest, first) ? newest : first;
+    }
+
+    /** Returns whether the log leads from one zxid to another without a visible gap. */
+    private boolean isReadable(long afterZxid, long throughZxid) {
+        long previous = afterZxid;
+        try (LogReader reader = storage.log().read(afterZxid)) {
+            while (previous < throughZxid && reader.next() && History.follows(reader.zxid(), previous)) {
+                previous = reader.zxid();
+            }
+        } catch (CorruptStorageException damaged) {
+            LOG.warn("The log after zxid {} cannot be sent to learners: {}", Zxid.text(previous), damaged.getMessage());
+        }
+        return previous >= throughZxid;
     }
 
     /** Returns the last zxid of each epoch. An epoch has no gaps, so a few probes of the log find each end. */

@@ -94,7 +94,9 @@ final class ClientSession {
     /** Records a response to a request that was sent at the given time. */
     void responded(long sentMicros) {
         // Leases cover only global sessions, and only among Zookit members.
-        if (global && !world.deployment.isMixed()) {
+        // An observer master of an earlier build does not pass them on.
+        boolean passedOn = !Ensemble.usesObserverMasters(world.options) || Failovers.areAllSupervised(world);
+        if (global && !world.deployment.isMixed() && passedOn) {
             world.checkers.leases().responded(id, sentMicros, Math.min(timeoutMillis, unansweredTimeoutMillis));
         }
     }

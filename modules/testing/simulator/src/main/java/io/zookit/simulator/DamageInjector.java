@@ -94,6 +94,10 @@ final class DamageInjector {
         damage.apply(damaged, file, olderCopies.getOrDefault(key(server, file), new byte[0]), chance);
         String what = damage + " of " + file;
         world.trace.log("server " + server.id() + ": " + what);
+        if (String.valueOf(file.getFileName()).startsWith("log") && hasDamagedMarker(server)) {
+            // Without a log file, a marker that names another directory looks like a changed dataLogDir.
+            return;
+        }
         StoredDataView before = server.storage();
         StoredDataView after = server.recoveredFromDamage(damaged.afterKill(), what);
         if ((file.toString().endsWith("Epoch") && losesEpoch(before, after))
@@ -103,6 +107,11 @@ final class DamageInjector {
         }
         world.trace(server.id(), "damage " + damage, 0, 0);
         server.replaceDisk(damaged);
+    }
+
+    private boolean hasDamagedMarker(SimulatedServer server) {
+        return files(server.disk(), "dataLogDir").stream()
+                .anyMatch(file -> !Arrays.equals(server.disk().content(file), olderCopies.get(key(server, file))));
     }
 
     /** Returns whether an epoch has become another plausible number, or the only record of the accepted one is gone. */

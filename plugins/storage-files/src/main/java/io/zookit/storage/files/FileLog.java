@@ -127,8 +127,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         }
         long from = unbrokenFrom;
         if (from == NOT_KNOWN) {
-            long snapshotZxid = snapshots.zxids().stream().findFirst().orElse(0L);
-            from = new LogGaps(disk, links, snapshotZxid).unbrokenFrom(files.all());
+            from = new LogGaps(disk, links).unbrokenFrom(files.all());
             from = from == 0 ? lastZxid : from;
             unbrokenFrom = from;
         }

@@ -16,23 +16,19 @@ import java.util.List;
  * <p>A gap within an epoch is visible as a jump in the zxids. A gap at the end of an epoch is not visible, because the
  * next epoch restarts the zxid counter. Every epoch change is therefore treated as a gap, unless this plugin wrote both
  * the last transaction of the old epoch and the first of the new epoch. In that case both transactions are in the same
- * file, or {@link LogLinks} records that their files are consecutive. An epoch change after the newest snapshot is no
- * gap either, because the server's own state is built across it.
+ * file, or {@link LogLinks} records that their files are consecutive.
  */
 final class LogGaps {
     /**
-     * The search stops opening files before the newest snapshot after it has scanned this many bytes. A learner that is further behind
+     * The search stops opening older files after it has scanned this many bytes. A learner that is further behind
      * should receive a snapshot instead of the log.
      */
     private static final long SCAN_BYTES_MAX = 256L << 20;
 
     private final DiskCalls disk;
     private final LogLinks links;
-    private final long snapshotZxid;
 
-    /** @param snapshotZxid the zxid of the newest snapshot, or 0 */
-    LogGaps(DiskCalls disk, LogLinks links, long snapshotZxid) {
-        this.snapshotZxid = snapshotZxid;
+    LogGaps(DiskCalls disk, LogLinks links) {
         this.disk = disk;
         this.links = links;
     }
@@ -56,7 +52,7 @@ final class LogGaps {
     long unbrokenFrom(List<LogFile> files) {
         long from = 0;
         long bytes = 0;
-        for (int i = files.size() - 1; i >= 0 && (bytes < SCAN_BYTES_MAX || from > snapshotZxid + 1); i--) {
+        for (int i = files.size() - 1; i >= 0 && bytes < SCAN_BYTES_MAX; i--) {
             Span span;
             try {
                 span = read(files.get(i));
@@ -108,9 +104,7 @@ final class LogGaps {
         }
     }
 
-    private boolean follows(long next, long previous, boolean epochEndIsKnown) {
-        return next == previous + 1
-                || (Zxid.follows(next, previous)
-                        && (epochEndIsKnown || (previous >= snapshotZxid && links.previousOf(next) == 0)));
+    private static boolean follows(long next, long previous, boolean epochEndIsKnown) {
+        return next == previous + 1 || (epochEndIsKnown && Zxid.follows(next, previous));
     }
 }

@@ -54,13 +54,6 @@ class LogGapsTest {
         }
     }
 
-    private void snapshot(long zxid) {
-        try (FilesStorage storage = Storages.openOn(disk);
-                SnapshotWriter writer = storage.snapshots().write(zxid)) {
-            writer.end(null);
-        }
-    }
-
     private long unbrokenFrom() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             return storage.log().unbrokenFrom();
@@ -97,11 +90,8 @@ class LogGapsTest {
     void epochChangeBreaksTheHistoryInApacheFiles() throws IOException {
         apacheLog(at(1, 1), at(1, 2), at(2, 1));
         apacheLog(at(2, 2));
-        assertEquals(at(1, 1), unbrokenFrom(), "the state is built across it");
-        snapshot(at(2, 0));
         assertEquals(at(2, 1), unbrokenFrom());
         apacheLog(at(3, 1), at(3, 2));
-        snapshot(at(3, 0));
         assertEquals(at(3, 1), unbrokenFrom());
     }
 
@@ -219,8 +209,6 @@ class LogGapsTest {
             }
         }
         disk.flip(Storages.DATA.resolve(FilesStorage.DIRECTORY).resolve("value." + LogLinks.NAME), 20);
-        assertEquals(at(1, 1), unbrokenFrom(), "the log after the snapshot can always be sent");
-        snapshot(at(2, 1));
         assertEquals(at(2, 1), unbrokenFrom());
     }
 

@@ -347,5 +347,6 @@ public final class MemoryAccount {
     public void writeTo(Measurements measurements) {
         measurements.put("client_memory_bytes", clientBytes());
         measurements.put("plugin_memory_bytes", pluginBytes.get());
+        measurements.put("request_memory_bytes", requestBytes() + forwardedBytes + proposalBytes + outputBytes);
     }
 }

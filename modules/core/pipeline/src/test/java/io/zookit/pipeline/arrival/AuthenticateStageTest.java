@@ -113,8 +113,8 @@ class AuthenticateStageTest {
         for (int i = 0; i < 30; i++) {
             send(client(), "slow", credentials);
         }
-        assertEquals(17, memory.accountedBytes() >> 20);
-        assertEquals(13, stage.denials());
+        assertEquals(15, memory.accountedBytes() >> 20);
+        assertEquals(15, stage.denials());
         send(client(), "quick", "ann");
         assertEquals("ann", verdict().proved().get(0).id());
 

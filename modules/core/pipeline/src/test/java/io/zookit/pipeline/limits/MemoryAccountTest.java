@@ -44,7 +44,7 @@ class MemoryAccountTest {
         while (memory.chargeIdentities(new ConnectionMemory(), 2 * MEGABYTE)) {
             admitted++;
         }
-        assertEquals(13, admitted);
+        assertEquals(12, admitted);
         assertTrue(memory.chargeIdentities(new ConnectionMemory(), 200));
     }
 
@@ -64,19 +64,19 @@ class MemoryAccountTest {
         memory.update(HEAP / 2, 0);
         assertTrue(memory.responseBytesMax(true) < HEAP / 8);
         memory.update(HEAP, HEAP / 4);
-        assertEquals(HEAP / 32, memory.responseBytesMax(true));
+        assertEquals(16 * MEGABYTE / 3, memory.responseBytesMax(true));
     }
 
     @Test
     void pluginsAndOutputTakeMemoryFromEachOther() {
         memory.chargeOutput(60 * MEGABYTE);
-        memory.update(88 * MEGABYTE, 0);
+        memory.update(84 * MEGABYTE, 0);
         assertFalse(memory.tryChargePlugin(21 * MEGABYTE));
         assertTrue(memory.tryChargePlugin(20 * MEGABYTE));
-        assertEquals(60 * MEGABYTE, memory.responseBytesMax(false));
+        assertEquals(75 * MEGABYTE, memory.responseBytesMax(false));
 
-        memory.update(88 * MEGABYTE, 0);
-        assertEquals(50 * MEGABYTE, memory.responseBytesMax(false));
+        memory.update(84 * MEGABYTE, 0);
+        assertEquals(100 * MEGABYTE / 8 * 5, memory.responseBytesMax(false));
         assertTrue(memory.tryChargePlugin(200));
     }
 

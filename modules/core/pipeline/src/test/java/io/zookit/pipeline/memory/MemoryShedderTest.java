@@ -43,11 +43,11 @@ class MemoryShedderTest {
     void onlyTheLargestConnectionIsClosedWhenTheDataTakesItsSpace() {
         Client medium = withIdentities(MEGABYTE);
         Client large = withIdentities(2 * MEGABYTE);
-        memory.update(20 * MEGABYTE, 16 * MEGABYTE);
+        memory.update(10 * MEGABYTE, 16 * MEGABYTE);
         shedder.run(0);
         assertFalse(large.transport.isClosed());
 
-        memory.update(34 * MEGABYTE, 16 * MEGABYTE);
+        memory.update(16 * MEGABYTE, 16 * MEGABYTE);
         shedder.run(1_000);
         assertTrue(large.transport.isClosed());
         assertFalse(medium.transport.isClosed());

@@ -55,7 +55,7 @@ class PoolDemandTest {
     void manyOrdinaryClientsTakeABoundedPart() {
         connect(200, 300);
         assertEquals(fixture.state.watches().bytes() - budget.clientReserveBytes() / 2, measure());
-        connect(400, 300);
+        connect(600, 300);
         assertEquals(budget.dataBytes() / 100 * 40, measure());
         connections.forEach(fixture.state.watches()::removeAll);
         assertEquals(0, measure());

@@ -5,8 +5,10 @@ import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.QuorumMessage;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks invariant I7: a server acknowledges NEWLEADER only when the epoch's initial history is durable. Checks
@@ -27,6 +29,7 @@ final class SynchronisationChecker implements Checker {
     private final Map<Long, Long> offered = new HashMap<>();
 
     private boolean wasWiped;
+    private final Set<Long> discarded = new HashSet<>();
 
     /** The epoch that each server saved last. */
     private final Map<Long, Long> entered = new HashMap<>();
@@ -74,6 +77,13 @@ final class SynchronisationChecker implements Checker {
     }
 
     @Override
+    public void givesUpAfter(ServerView server, long zxid) {
+        if (zxid == 0) {
+            discarded.add(server.id());
+        }
+    }
+
+    @Override
     public void leads(ServerView server, long epoch) {
         begins(server, epoch);
         beginners.remove(epoch);
@@ -103,7 +113,15 @@ final class SynchronisationChecker implements Checker {
         // and by then a later leader may have truncated the current epoch's history.
         Long before = entered.put(server.id(), current);
         boolean isNew = before == null || before != current;
-        if (isNew && !hasForgotten(server) && server.durableEpochs().current() == current) {
+        // Before the save is reported, the server may have discarded a history without writes, which keeps the epochs.
+        boolean hasDiscarded = isNew
+                && server.storage().isUnsynced()
+                && server.storage().lastZxid() == 0
+                && discarded.contains(server.id());
+        if (isNew
+                && !hasDiscarded
+                && !hasForgotten(server)
+                && server.durableEpochs().current() == current) {
             // The leader of an epoch saves the epoch before sending NEWLEADER.
             Long own = offered.get(server.id());
             if (own != null && own == current) {
