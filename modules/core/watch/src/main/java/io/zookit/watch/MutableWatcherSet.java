@@ -25,7 +25,12 @@ final class MutableWatcherSet<W> implements Watchers<W> {
     @Override
     public @Nullable Watchers<W> without(WatcherEntry<W> watcher) {
         set.remove(watcher);
-        for (int slot = 0; set.size() == 1; slot++) { if (set.at(slot) != null) { return set.at(slot); } } return this;
+        for (int slot = 0; set.size() == 1; slot++) {
+            if (set.at(slot) != null) {
+                return set.at(slot);
+            }
+        }
+        return this;
     }
 
     @Override

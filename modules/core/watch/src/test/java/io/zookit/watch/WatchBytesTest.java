@@ -42,8 +42,13 @@ class WatchBytesTest {
     private void assertCounters() {
         long all = 0;
         for (String path : table.paths()) {
-            all += WatchBytes.of(path) + (long) WatchBytes.WATCH * table.watchesAt(path); for (WatcherType type : WatcherType.values()) { long watchers = WATCHERS.stream().filter(watcher -> table.contains(path, watcher, type)).count();
-all += type != WatcherType.ANY && watchers > 1 ? WatchBytes.WATCHER_SET : 0; }
+            all += WatchBytes.of(path) + (long) WatchBytes.WATCH * table.watchesAt(path);
+            for (WatcherType type : WatcherType.values()) {
+                long watchers = WATCHERS.stream()
+                        .filter(watcher -> table.contains(path, watcher, type))
+                        .count();
+                all += type != WatcherType.ANY && watchers > 1 ? WatchBytes.WATCHER_SET : 0;
+            }
         }
         assertEquals(all, table.bytes());
         for (String watcher : WATCHERS) {

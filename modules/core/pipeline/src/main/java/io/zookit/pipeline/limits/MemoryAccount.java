@@ -32,7 +32,7 @@ public final class MemoryAccount {
     private static final int PROPOSAL_BYTES_MIN = 1 << 20;
 
     /** The number of copies of a write that a member holds while it receives, forwards, logs and applies that write. */
-    private static final int WRITE_COPIES = 4;
+    private static final int WRITE_COPIES = 5;
 
     /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
     private static final int FRAME_BYTES_MIN = 2 << 20;
