@@ -61,6 +61,13 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- CapacityIT runs its driver. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-benchmarks</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
         <!-- Checks that the histories that clients observed are valid. -->
         <dependency>
             <groupId>io.zookit</groupId>
