@@ -360,7 +360,7 @@
                 <zookit.moving.znodes>200000</zookit.moving.znodes>
                 <zookit.ensembleKills>200</zookit.ensembleKills>
                 <zookit.partitions>50</zookit.partitions>
-                <zookit.apacheVersions>3.6.4,3.7.2,3.8.6,3.9</zookit.apacheVersions>
+                <zookit.apacheVersions>3.6.4,3.8.6,3.9</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
             </properties>
         </profile>

@@ -49,10 +49,11 @@ class ShadowCost {
                 Client writer = Client.connect(ensemble.awaitLeader().connectString(), 60_000)) {
             leader = ensemble.awaitLeader();
             client = writer.zk();
+client.create("/load", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             for (int first = 0; first < ZNODES; first += 500) {
                 client.multi(IntStream.range(first, first + 500)
                         .mapToObj(n ->
-                                Op.create("/" + n, new byte[100], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                                Op.create("/load/" + n, new byte[100], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                         .toList());
             }
             phase("warm-up", after(5));
@@ -63,7 +64,7 @@ class ShadowCost {
                         "server.%d=127.0.0.1:%d:%d".formatted(leader.id(), link.port(), leader.electionPort()));
                 return null;
             });
-            Waiting.until(this::isConnected, leader::text);
+            Waiting.until(() -> isConnected() || started.isDone(), leader::text);
             phase("first snapshot", started::isDone);
             started.get();
             phase("synchronized", after(10));
@@ -71,7 +72,7 @@ class ShadowCost {
             phase("frozen, until disconnected", () -> !isConnected());
             shadow.signal("CONT");
             shadow.awaitSame(leader);
-            link.delay(3);
+            link.delay(5);
             phase("slow, until disconnected", () -> !isConnected());
             link.delay(20);
             disturbFirstSnapshot(shadow);
@@ -120,7 +121,7 @@ class ShadowCost {
                 LockSupport.parkNanos(due - System.nanoTime());
                 long now = System.nanoTime();
                 client.setData(
-                        "/0",
+                        "/load",
                         new byte[WRITE_BYTES],
                         -1,
                         (code, path, context, stat) -> micros.add(code == 0 ? (System.nanoTime() - now) / 1_000 : -1),
