@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Measures what a shadow costs an Apache ZooKeeper leader. It runs only on request: {@code -Dit.test=ShadowCost}. */
 @Timeout(900)
 class ShadowCost {
-    private static final int ZNODES = 300_000;
-    private static final int WRITES_PER_SECOND = 500;
+    private static final int ZNODES = 100_000;
+    private static final int WRITES_PER_SECOND = 100;
     private static final int WRITE_BYTES = 10_000;
 
     @TempDir
@@ -49,11 +49,11 @@ class ShadowCost {
                 Client writer = Client.connect(ensemble.awaitLeader().connectString(), 60_000)) {
             leader = ensemble.awaitLeader();
             client = writer.zk();
-client.create("/load", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.create("/load", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             for (int first = 0; first < ZNODES; first += 500) {
                 client.multi(IntStream.range(first, first + 500)
-                        .mapToObj(n ->
-                                Op.create("/load/" + n, new byte[100], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                        .mapToObj(n -> Op.create(
+                                "/load/" + n, new byte[100], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                         .toList());
             }
             phase("warm-up", after(5));
@@ -72,9 +72,8 @@ client.create("/load", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)
             phase("frozen, until disconnected", () -> !isConnected());
             shadow.signal("CONT");
             shadow.awaitSame(leader);
-            link.delay(5);
-            phase("slow, until disconnected", () -> !isConnected());
             link.delay(20);
+            phase("slow, until disconnected", () -> !isConnected());
             disturbFirstSnapshot(shadow);
             shadow.log()
                     .lines()

@@ -32,6 +32,7 @@ public record Key(
             "history.",
             "repair.",
             "shadow.",
+            "snapshot.afterRestart",
             "gateway.",
             "admin.hostNames",
             "auth.timeoutMillis");

@@ -46,6 +46,11 @@ final class StorageKeys {
                             + " snapshot also waits until the log has grown by 256 MB and by twice the size of the data,"
                             + " or until its replay would take too long. The storage files does not wait."),
             prefixed(
+                    "snapshot.afterRestart",
+                    SWITCH,
+                    true,
+                    "With the storage files, takes a snapshot after a restart, as ZooKeeper does. Jobs that keep only the newest files rely on it."),
+            prefixed(
                     "snapSizeLimitInKb",
                     number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
                     4_194_304,

@@ -104,7 +104,7 @@ final class PipelineSettings {
                 ? SnapshotPolicy.byTransactions(config.snapCount())
                 : SnapshotPolicy.byGrowth(config.snapCount());
         if (StorageComparison.storage(config).equals("files")) {
-            policy = SnapshotPolicy.ofZooKeeper(config.snapCount());
+            policy = SnapshotPolicy.ofZooKeeper(config.snapCount(), config.flag("snapshot.afterRestart"));
         }
         return policy.withLogLimit(config.number("snapSizeLimitInKb") * 1024);
     }

@@ -139,7 +139,8 @@ class LayoutRulesTest {
                             "io.zookit.config",
                             "io.zookit.server",
                             "io.zookit.shell",
-                            "io.zookit.status")),
+                            "io.zookit.status",
+                            "org.slf4j")),
             Map.entry(
                     "gateway",
                     Set.of(

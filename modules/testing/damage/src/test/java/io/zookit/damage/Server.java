@@ -56,6 +56,7 @@ final class Server implements AutoCloseable {
                 .set("clientPortAddress", "127.0.0.1")
                 .set("plugin.transport", "selector")
                 .set("plugin.storage", layout.storage)
+                .set("snapshot.afterRestart", false)
                 .set("storage.mapdb.snapshotFormat", layout.format)
                 .set("preAllocSize", 32)
                 .set(

@@ -32,8 +32,8 @@ public record SnapshotPolicy(
      * Returns the policy of Apache ZooKeeper. A restart begins a new log file, and scripts that keep or copy only the newest
      * files rely on a snapshot for each one.
      */
-    public static SnapshotPolicy ofZooKeeper(int transactions) {
-        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE, true);
+    public static SnapshotPolicy ofZooKeeper(int transactions, boolean afterReplay) {
+        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE, afterReplay);
     }
 
     /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */

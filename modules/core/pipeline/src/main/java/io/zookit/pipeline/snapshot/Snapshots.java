@@ -508,7 +508,7 @@ public final class Snapshots implements AutoCloseable {
         wantedZxid = NOT_WANTED;
         reclaiming = false;
         // The restart has already begun a log file for this snapshot.
-        if (!hasReplayed || !options.policy().afterReplay()) {
+        if (awaited || !hasReplayed || !options.policy().afterReplay()) {
             rollLog.run();
         }
         hasReplayed = false;
