@@ -7,9 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,6 +29,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers whose data has reached {@code limits.dataBytes}. */
 class FullHeapIT {
@@ -106,6 +115,61 @@ class FullHeapIT {
         KeeperException multi = assertThrows(APIErrorException.class, () -> zk.multi(creates("/more-", 1_000)));
         assertEquals(1_000, multi.getResults().size());
         create(zk, "/lock", 100_000, CreateMode.EPHEMERAL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"netty", "selector"})
+    void simultaneousWritesThatExceedAllMemoryWaitTheirTurn(String transport) throws Exception {
+        int writers = 200;
+        ExecutorService threads = Executors.newCachedThreadPool();
+        CyclicBarrier connected = new CyclicBarrier(writers);
+        try (Server server = Server.start(
+                        Distribution.built(),
+                        directory,
+                        Map.of("SERVER_JVMFLAGS", "-Xmx96m -XX:MaxDirectMemorySize=48m"),
+                        "plugin.transport=" + transport,
+                        "maxClientCnxns=0");
+                Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
+            create(client.zk(), "/state", 0, CreateMode.PERSISTENT);
+            byte[] value = new byte[1_000_000];
+            Callable<Boolean> write = () -> {
+                try (PipelinedSession session = new PipelinedSession(server.port()).reading(threads)) {
+                    connected.await(2, TimeUnit.MINUTES);
+                    session.send(List.of(5, "/state", value, -1));
+                    session.await();
+                    return session.isDisconnected();
+                }
+            };
+            for (Future<Boolean> disconnected : threads.invokeAll(Collections.nCopies(writers, write))) {
+                assertFalse(disconnected.get(), server.process()::text);
+            }
+            assertEquals(writers, client.zk().exists("/state", false).getVersion());
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void aSessionWhoseEphemeralsFillThePoolCanClose() throws Exception {
+        try (Server server = Server.start(
+                        Distribution.built(), directory, Map.of("SERVER_JVMFLAGS", "-Xmx96m"), "forceSync=no");
+                Client other = Client.connect(server.connectString(), SESSION_MILLIS)) {
+            try (Client owner = Client.connect(server.connectString(), SESSION_MILLIS)) {
+                List<Op> batch = Collections.nCopies(
+                        1_000, Op.create("/e", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL));
+                assertThrows(APIErrorException.class, () -> {
+                    while (true) {
+                        owner.zk().multi(batch);
+                    }
+                });
+                assertTrue(other.zk().exists("/", false).getNumChildren() > 150_000);
+                for (int i = 0; i < 5_000; i++) {
+                    other.zk().setData("/", null, -1, null, null);
+                }
+            }
+            assertEquals(5_001, other.zk().setData("/", null, -1).getVersion());
+            assertEquals(List.of("zookeeper"), other.zk().getChildren("/", false));
+        }
     }
 
     @Test

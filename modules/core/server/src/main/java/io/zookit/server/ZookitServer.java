@@ -407,10 +407,14 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * Returns a phrase that names the plugin responsible for a failure, or empty if no plugin is responsible. In a log
+     * Returns a phrase that names the cause of a failure if it is a plugin or a lack of memory. In a log
      * message, the phrase follows the word "failed".
      */
     private Optional<String> blamed(Throwable failure) {
+        if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
+            // The allocation that fails is rarely the one that has used up the memory.
+            return Optional.of(" because the JVM is out of memory");
+        }
         Plugins made = plugins;
         return made == null
                 ? Optional.empty()

@@ -1,6 +1,7 @@
 package io.zookit.tree;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -226,5 +227,30 @@ class PendingTreeTest {
 
     private static void assertCommitted(Znode expected, PendingZnode found) {
         assertEquals(TreeModel.of(expected), TreeModel.of(assertInstanceOf(Znode.class, found)));
+    }
+
+    @Test
+    void aCloseWithoutAListIsPredictedOnlyIfTheViewIsUsed() {
+        both(1, create("/a", 1, true));
+        pending.add(header(2), create("/b", 2, true));
+        pending.add(header(3), new Txn.CloseSession(null));
+        commit(2, create("/b", 2, true));
+        assertTrue(pending.hasDeferredClose());
+
+        assertNull(pending.find("/b"));
+        assertFalse(pending.hasDeferredClose());
+        long predicted = pending.digest();
+        commit(3, new Txn.CloseSession(null));
+        assertEquals(tree.digest(), predicted);
+    }
+
+    @Test
+    void aCloseThatIsAppliedFirstIsNeverPredicted() {
+        both(1, create("/a", 1, true));
+        int changes = pending.mark();
+        both(2, new Txn.CloseSession(null));
+        assertFalse(pending.hasDeferredClose());
+        assertEquals(changes, pending.mark());
+        assertNull(pending.find("/a"));
     }
 }

@@ -72,8 +72,7 @@ final class MigrationNotes {
                     "a SASL client cannot choose another authorization id, and a Kerberos principal keeps its realm if it maps to super or matches no security.auth_to_local rule. Check your sasl ACLs");
         }
         if (config.entries().stream().noneMatch(entry -> entry.key().startsWith("limits."))) {
-            add(
-                    "the data size, the watches and the ephemeral znodes of a session are limited; see docs/reference/limits.md");
+            add("data and watches are refused before the heap is full; see docs/reference/limits.md");
         }
     }
 

@@ -220,6 +220,8 @@ public enum Mutant {
     REPLAY_COUNTS_AS_A_COMMIT,
     /** Commits never wait for a lagging member. */
     LAGGING_MEMBER_DROPPED_AT_ONCE,
+    /** The requests of a connection that closes during an election stay charged. */
+    CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
     /** A member disconnects its clients although no other member serves. */
     CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE,
     /** A leader steps down although too many voters are down to replace it. */
