@@ -120,11 +120,15 @@ class FullHeapIT {
     @ParameterizedTest
     @ValueSource(strings = {"netty", "selector"})
     void simultaneousWritesThatExceedAllMemoryWaitTheirTurn(String transport) throws Exception {
+        Distribution distribution = Distribution.built().copyTo(directory.resolve("copy"));
+        Distribution.copy(
+                Maven.source().resolve("plugins/transport-selector/target/plugin"),
+                distribution.plugins().resolve("transport-selector"));
         int writers = 200;
         ExecutorService threads = Executors.newCachedThreadPool();
         CyclicBarrier connected = new CyclicBarrier(writers);
         try (Server server = Server.start(
-                        Distribution.built(),
+                        distribution,
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx96m -XX:MaxDirectMemorySize=48m"),
                         "plugin.transport=" + transport,
