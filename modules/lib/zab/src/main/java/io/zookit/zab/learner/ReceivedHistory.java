@@ -19,6 +19,7 @@ final class ReceivedHistory {
     private final PendingMembership pending;
     private boolean begun;
     private long committedZxid;
+    private long snapshotZxid;
 
     ReceivedHistory(ZabEffects effects, LocalStorage storage, LeaderLink link, PendingMembership pending) {
         this.effects = effects;
@@ -78,6 +79,7 @@ final class ReceivedHistory {
             storage.log().origin(HistoryOrigin.UNKNOWN);
         }
         committedZxid = zxid;
+        snapshotZxid = zxid;
         storage.log().beginInstallation();
         effects.installSnapshot(link.link(), zxid);
     }
@@ -98,6 +100,10 @@ final class ReceivedHistory {
         if (!begun) {
             link.abandon("a transaction arrived before DIFF, TRUNC or SNAP");
             return false;
+        }
+        // Apache ZooKeeper starts to queue transactions before it determines the zxid of the snapshot.
+        if (zxid < snapshotZxid && storage.log().lastZxid() == snapshotZxid) {
+            return true;
         }
         if (zxid == storage.log().lastZxid()) {
             return true;
