@@ -23,17 +23,17 @@ class CapacityIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "znodes=100000",
-                "values=200",
-                "ephemerals-one=30000",
-                "ephemerals-many=30000",
-                "watches-one=30000",
-                "watches-many=40000",
+                "znodes=140000",
+                "values=250",
+                "ephemerals-one=60000",
+                "ephemerals-many=60000",
+                "watches-one=120000",
+                "watches-many=120000",
                 "connections=1000",
                 "reconnects=500",
-                "request=2000",
-                "listing=60000",
-                "missed-log=10"
+                "request=8000",
+                "listing=100000",
+                "missed-log=80"
             })
     void carriesTheLoadThroughASnapshotAndALeaderChange(String load) throws InterruptedException {
         assertOutcome(load, 0, load.replace("=", " at ") + ": passed");

@@ -34,8 +34,16 @@ final class CachedValues implements ValueStore {
 
     @Override
     public byte @Nullable [] get(String name) {
+        if (isWrittenByThePlugin(name)) {
+            return stored.get(name);
+        }
         byte[] value = ignored.contains(name) ? cache.get(name) : cache.computeIfAbsent(name, stored::get);
         return value == null ? null : value.clone();
+    }
+
+    /** A copy of such a value would become outdated, and would then be written back as a repair. */
+    private static boolean isWrittenByThePlugin(String name) {
+        return name.equals(StoredValues.SNAPSHOT_FORMAT);
     }
 
     String text(String name) {
@@ -64,7 +72,9 @@ final class CachedValues implements ValueStore {
         writing.lock();
         try {
             stored.put(name, value);
-            cache.put(name, value.clone());
+            if (!isWrittenByThePlugin(name)) {
+                cache.put(name, value.clone());
+            }
             if (name.equals(StoredValues.MEMBERSHIP)) {
                 put(StoredValues.MEMBERSHIP_COPY, value);
             }

@@ -132,6 +132,11 @@ public final class DirectorySite implements StorageSite {
     public Optional<Map<String, byte[]>> resumeSetAside() {
         try {
             Optional<RepairJournal> journal = RepairJournal.read(config.dataDir());
+            if (journal.isPresent() || aside.exist()) {
+                // A killed process may not have synced its last step. A journal that reappeared would lower the
+                // accepted epoch.
+                SetAsideDirectories.force(config.dataDir());
+            }
             if (journal.isPresent()) {
                 var unused = move(journal.get());
                 LOG.warn(

@@ -62,6 +62,14 @@ public final class SetAsideDirectories {
         return name.matches(Pattern.quote(PREFIX) + "[0-9-]+");
     }
 
+    /** Returns whether any data has been set aside. */
+    boolean exist() throws IOException {
+        try (Stream<Path> entries =
+                Files.isDirectory(config.dataDir()) ? Files.list(config.dataDir()) : Stream.empty()) {
+            return entries.anyMatch(entry -> isName(String.valueOf(entry.getFileName())));
+        }
+    }
+
     /** Returns how many subdirectories are named after a time in a range. */
     long countBetween(long fromMillis, long toMillis) throws IOException {
         String from = "data" + suffix(fromMillis);

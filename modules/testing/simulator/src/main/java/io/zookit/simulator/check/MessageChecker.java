@@ -17,6 +17,7 @@ final class MessageChecker implements Checker {
             "this server does not lead",
             "this server does not follow any more",
             "this server has stopped",
+            "is too far behind to synchronize from the log",
             "this server's storage is stalled",
             "the leader did not respond in time",
             "did not respond in time",

@@ -99,6 +99,13 @@ public final class SimulatedSite implements StorageSite {
 
     @Override
     public Optional<Map<String, byte[]>> resumeSetAside() {
+        if (generation(disk) > 0) {
+            try {
+                disk.forceDirectory(DIRECTORY);
+            } catch (IOException failure) {
+                throw DiskFailure.of("force", DIRECTORY, failure);
+            }
+        }
         String[] fields = readJournal(disk);
         Map<String, byte[]> values = new TreeMap<>();
         for (int i = 1; i < fields.length; i += 2) {
