@@ -37,7 +37,7 @@ final class PacketOutput extends OutputStream implements TransferOutput {
         List<ByteBuffer> parts = new ArrayList<>();
         sharing.takeParts((source, offset, length, shared) -> parts.add(ByteBuffer.wrap(source, offset, length)));
         for (ByteBuffer part : parts) {
-            write(part.array(), part.position(), part.remaining());
+            write(part.array(), part.arrayOffset() + part.position(), part.remaining());
         }
     }
 
