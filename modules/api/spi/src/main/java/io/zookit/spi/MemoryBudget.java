@@ -7,36 +7,29 @@ package io.zookit.spi;
  * #replicationBytes replication buffers}, two {@link #recentHistoryBytes recent histories} and the {@link
  * #collectorBytes collector's share}. The other values are ceilings for short-lived uses, which take their memory from
  * the request reserve and the unused part of the pool. All values are in bytes, and may differ between releases.
+ *
+ * @param heapBytes the heap that the server may use
+ * @param directBytes the direct memory that the server may use
  */
-public final class MemoryBudget {
+public record MemoryBudget(long heapBytes, long directBytes) {
     private static final long MIB = 1 << 20;
 
     /** The heap of a server without data and clients. */
     private static final long IDLE_SERVER_BYTES = 8 * MIB;
 
-    private final long heapBytes;
-    private final long directBytes;
-
-    private MemoryBudget(long heapBytes, long directBytes) {
-        if (heapBytes <= 0 || directBytes <= 0) {
+    /**
+ * Creates a budget.
+ *
+ * @throws IllegalArgumentException if an amount is not positive
+ */
+public MemoryBudget { if (heapBytes <= 0 || directBytes <= 0) {
             throw new IllegalArgumentException("memory sizes must be positive: " + heapBytes + ", " + directBytes);
         }
-        this.heapBytes = heapBytes;
-        this.directBytes = directBytes;
-    }
-
-    /**
-     * Returns the budget for the given amounts of heap and direct memory.
-     *
-     * @throws IllegalArgumentException if an amount is not positive
-     */
-    public static MemoryBudget of(long heapBytes, long directBytes) {
-        return new MemoryBudget(heapBytes, directBytes);
-    }
+        }
 
     /** Returns the budget for a heap with as much direct memory, which is the JVM's default. */
     public static MemoryBudget of(long heapBytes) {
-        return of(heapBytes, heapBytes);
+        return new MemoryBudget(heapBytes, heapBytes);
     }
 
     /** Returns the budget for the whole heap of this JVM. A plugin uses {@link PluginContext#memoryBudget} instead. */
@@ -44,15 +37,7 @@ public final class MemoryBudget {
         return of(Runtime.getRuntime().maxMemory());
     }
 
-    /** Returns the heap that the server may use. */
-    public long heapBytes() {
-        return heapBytes;
-    }
-
-    /** Returns the direct memory that the server may use. */
-    public long directBytes() {
-        return directBytes;
-    }
+    
 
     /** Returns the heap for garbage and for the server itself. */
     public long collectorBytes() {

@@ -17,7 +17,7 @@ public final class ServerMemory {
         long configured = config.number("limits.heapBytes");
         long heapBytes = configured == 0 ? jvmBytes : Math.min(jvmBytes, Math.max(configured, HEAP_BYTES_MIN));
         long directBytes = directMemoryOption();
-        return MemoryBudget.of(
+        return new MemoryBudget(
                 heapBytes,
                 directBytes == 0 ? heapBytes : (long) Math.ceil((double) heapBytes / jvmBytes * directBytes));
     }

@@ -26,6 +26,9 @@ final class FlowControl {
     private long checkedMillis;
     private boolean waiting;
 
+    /** A clock that omits the pauses of this leader, during which it could not read confirmations. */
+    private long activeMillis;
+
     FlowControl(NodeClock clock, MembershipTracker members, Learners learners) {
         this.clock = clock;
         this.members = members;
@@ -46,10 +49,11 @@ final class FlowControl {
         }
         long elapsedMillis = clock.nowMillis() - checkedMillis;
         checkedMillis = clock.nowMillis();
+        activeMillis += Math.min(elapsedMillis, CHECK_MILLIS);
         Learner tooSlow = null;
         for (Learner learner : learners.all()) {
             boolean lags = learners.lags(learner, committedZxid) && !isNeeded(learner);
-            long silenceMillis = learner.measureSilenceMillis(clock.nowMillis());
+            long silenceMillis = learner.measureSilenceMillis(activeMillis);
             long waitedMillis =
                     learner.addWaitedMillis(waited && learner.delaysCommits() ? elapsedMillis : -elapsedMillis);
             learner.delaysCommits(lags);
