@@ -18,14 +18,15 @@ public record MemoryBudget(long heapBytes, long directBytes) {
     private static final long IDLE_SERVER_BYTES = 8 * MIB;
 
     /**
- * Creates a budget.
- *
- * @throws IllegalArgumentException if an amount is not positive
- */
-public MemoryBudget { if (heapBytes <= 0 || directBytes <= 0) {
+     * Creates a budget.
+     *
+     * @throws IllegalArgumentException if an amount is not positive
+     */
+    public MemoryBudget {
+        if (heapBytes <= 0 || directBytes <= 0) {
             throw new IllegalArgumentException("memory sizes must be positive: " + heapBytes + ", " + directBytes);
         }
-        }
+    }
 
     /** Returns the budget for a heap with as much direct memory, which is the JVM's default. */
     public static MemoryBudget of(long heapBytes) {
@@ -36,8 +37,6 @@ public MemoryBudget { if (heapBytes <= 0 || directBytes <= 0) {
     public static MemoryBudget ofThisJvm() {
         return of(Runtime.getRuntime().maxMemory());
     }
-
-    
 
     /** Returns the heap for garbage and for the server itself. */
     public long collectorBytes() {
