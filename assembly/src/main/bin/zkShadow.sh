@@ -10,7 +10,8 @@
 #   --admin-port   the port of its console on loopback (default: 18080)
 #   --set          a further line for its zoo.cfg
 #
-# ZK_SERVER_HEAP is the heap in MB. Exit codes: 0 success, 1 failure or a verdict other than READY, 2 invalid invocation.
+# ZK_SERVER_HEAP is the heap in MB, and SHADOW_JVMFLAGS has further JVM options.
+# Exit codes: 0 success, 1 failure or a verdict other than READY, 2 invalid invocation.
 
 usage() {
   sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
@@ -38,32 +39,53 @@ esac
 
 # On a member's machine, these variables may refer to that member.
 unset ZOOCFGDIR ZOOPIDFILE ZOO_LOG_FILE ZOO_DATADIR_AUTOCREATE_DISABLE JMXPORT
+member_server_flags="${SERVER_JVMFLAGS:-}" member_flags="${JVMFLAGS:-}"
+export SERVER_JVMFLAGS="${SHADOW_JVMFLAGS:-}" JVMFLAGS=""
+umask 077
 export ZOOCFG=zoo.cfg ZOO_LOG_DIR="$directory/logs"
 
 # Prints the system properties in the environment and in the member's zookeeper-env.sh and java.env, one per line.
+# The heap size becomes limits.heapBytes.
 member_properties() (
+  SERVER_JVMFLAGS="$member_server_flags" JVMFLAGS="$member_flags"
   for file in zookeeper-env.sh java.env; do
     # shellcheck source=/dev/null
     [ -z "$member_directory" ] || [ ! -f "$member_directory/$file" ] || ZOOCFGDIR="$member_directory" . "$member_directory/$file" >&2
   done
   read -r -d '' -a flags <<< "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-}"
+  if [[ "-Xmx${ZK_SERVER_HEAP:-1000}m ${flags[*]}" =~ .*-Xmx([0-9]+)([kKmMgG]?) ]]; then
+    case "${BASH_REMATCH[2]}" in [kK]) bits=10 ;; [mM]) bits=20 ;; [gG]) bits=30 ;; *) bits=0 ;; esac
+    echo "-Dzookeeper.limits.heapBytes=$((10#${BASH_REMATCH[1]} << bits))"
+  fi
   printf '%s\n' "${flags[@]}" | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security)\.'
 )
 
+is_running() {
+  kill -0 "$(cat "$directory/data/zookeeper_server.pid" 2> /dev/null)" 2> /dev/null
+}
+
 configure() {
   local properties
+  if is_running; then
+    echo "The shadow in $directory is running. Stop it before you change its configuration." >&2
+    exit 1
+  fi
   properties="$(member_properties)"
   JVMFLAGS="$properties" "$bin/zkTool.sh" --config "$directory" shadow init --dir "$directory" "${arguments[@]}" || exit
   # Later commands need the same heap and Kerberos configuration.
   # shellcheck disable=SC2016
   printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%d}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
     "${ZK_SERVER_HEAP:-1000}" "$(grep '^-Djava\.security\.krb5' <<< "$properties")" > "$directory/zookeeper-env.sh"
+  echo "$directory" > "$directory/location"
 }
 
 # Guards a member against a mistaken --dir.
 require_shadow() {
   if ! grep -qsx 'shadow\.enabled=true' "$directory/zoo.cfg"; then
     echo "$directory is not the directory of a shadow. Specify one with --dir, or create one with: zkShadow.sh start SOURCE" >&2
+    exit 2
+  elif [ -f "$directory/location" ] && [ ! "$(< "$directory/location")" -ef "$directory" ]; then
+    echo "$directory has been moved or copied. Update its paths with: zkShadow.sh start SOURCE --dir \"$directory\"" >&2
     exit 2
   fi
 }
@@ -72,7 +94,7 @@ require_shadow() {
 await_synchronization() {
   local pid_file="$directory/data/zookeeper_server.pid" deadline=$((SECONDS + 60))
   until [ "$directory/data/shadow-record" -nt "$pid_file" ]; do
-    if ! kill -0 "$(cat "$pid_file")" 2> /dev/null; then
+    if ! is_running; then
       echo "The shadow has exited. If it ran out of memory, raise ZK_SERVER_HEAP. Its log ends with:"
     elif [ "$SECONDS" -ge "$deadline" ]; then
       echo "The shadow has not synchronized yet, and keeps trying. Its log ends with:"

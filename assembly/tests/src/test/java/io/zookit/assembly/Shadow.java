@@ -11,8 +11,13 @@ import java.util.stream.Stream;
 
 /** A shadow, controlled through {@code zkShadow.sh}. */
 final class Shadow implements AutoCloseable {
-    private static final Map<String, String> SMALL_JVM =
-            Map.of("ZK_SERVER_HEAP", "256", "SERVER_JVMFLAGS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    private static final Map<String, String> SMALL_JVM = Map.of(
+            "ZK_SERVER_HEAP",
+            "256",
+            "JVMFLAGS",
+            "-Dzookeeper.skipACL=yes",
+            "SHADOW_JVMFLAGS",
+            "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
 
     private final Path parent;
     private final int port = Server.freePort();
@@ -24,11 +29,11 @@ final class Shadow implements AutoCloseable {
     }
 
     /** Starts the shadow, and waits until it is synchronized. */
-    void start(Object source, String... settings) throws Exception {
+    ToolRun start(Object source, String... settings) throws Exception {
         List<String> arguments =
                 new ArrayList<>(List.of("start", source.toString(), "--port=" + port, "--admin-port=" + adminPort));
         Stream.of(settings).forEach(setting -> arguments.add("--set=" + setting));
-        run(arguments.toArray(String[]::new)).expect(0, "is synchronized");
+        return run(arguments.toArray(String[]::new)).expect(0, "is synchronized");
     }
 
     ToolRun run(String... arguments) throws Exception {

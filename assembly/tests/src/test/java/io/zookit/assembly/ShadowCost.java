@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class ShadowCost {
     private static final int ZNODES = 100_000;
-    private static final int WRITES_PER_SECOND = 100;
+    private static final int WRITES_PER_SECOND = 1_000;
     private static final int WRITE_BYTES = 10_000;
 
     @TempDir

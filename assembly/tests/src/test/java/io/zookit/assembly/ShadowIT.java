@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +43,12 @@ class ShadowIT {
                 Shadow shadow = new Shadow(directory);
                 Client client = ensemble.client()) {
             Member leader = ensemble.awaitLeader();
-            shadow.start(leader.configuration(), "plugin.storage=files");
+            shadow.start(
+                    leader.configuration(),
+                    "plugin.storage=files",
+                    "DigestAuthenticationProvider.superDigest="
+                            + DigestAuthenticationProvider.generateDigest("admin:secret"));
+            shadow.run("start", leader.connectString()).expect(1, "is running");
             Znodes.authenticate(client.zk());
             Znodes.fill(client.zk(), "/during", 50, 2);
             client.zk().create("/secret", new byte[0], ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
@@ -96,10 +103,24 @@ class ShadowIT {
                 .openStream()) {
             assertTrue(Client.text(page.readAllBytes()).contains("<html"));
         }
+        assertEquals(403, historyStatus(shadow, "ip"));
+        assertEquals(403, historyStatus(shadow, "digest ann:secret"));
+        assertEquals(200, historyStatus(shadow, "digest admin:secret"));
         assertEquals(zxid, Shadow.zxid(leader.word("srvr")));
         String metrics = leader.word("mntr");
         assertTrue(
                 metrics.contains("zk_synced_followers\t2\n") && metrics.contains("zk_synced_observers\t1\n"), metrics);
+    }
+
+    private static int historyStatus(Shadow shadow, String authorization) throws IOException {
+        URI page = URI.create("http://127.0.0.1:" + shadow.adminPort() + "/history/znodes?path=/secret");
+        HttpURLConnection request = (HttpURLConnection) page.toURL().openConnection();
+        request.setRequestProperty("Authorization", authorization);
+        try {
+            return request.getResponseCode();
+        } finally {
+            request.disconnect();
+        }
     }
 
     @Test
@@ -120,11 +141,14 @@ class ShadowIT {
                         .startAll();
                 Shadow shadow = new Shadow(directory)) {
             Path file = ensemble.member(1).configuration();
-            Files.writeString(file.resolveSibling("java.env"), "SERVER_JVMFLAGS='-Xms64g " + login + "'\n");
+            Files.writeString(file.resolveSibling("java.env"), "SERVER_JVMFLAGS='-Xms64g -Xmx1k " + login + "'\n");
             Files.writeString(file, "authProvider.1=com.example.Tokens\n", StandardOpenOption.APPEND);
-            shadow.start(file);
-            shadow.run("report").expect(1, "com.example.Tokens", "NOT_READY");
+            shadow.start(file).expect(0, "leader.closeSocketAsync");
+            shadow.run("report").expect(1, "com.example.Tokens", "Increase the heap", "NOT_READY");
             shadow.run("stop", "--dir", file.getParent().toString()).expect(2, "not the directory of a shadow");
+            shadow.run("stop").expect(0);
+            Files.move(shadow.directory(), directory.resolve("moved"));
+            shadow.run("start", "--dir", "moved").expect(2, "has been moved");
         }
     }
 

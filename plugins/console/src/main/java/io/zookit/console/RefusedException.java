@@ -36,7 +36,8 @@ final class RefusedException extends RuntimeException {
             case NOT_EMPTY -> new RefusedException(CONFLICT, path + " has children");
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 new RefusedException(CONFLICT, "an ephemeral znode cannot have children");
-            case NOT_READ_ONLY -> new RefusedException(UNAVAILABLE, "this server has no quorum and is read-only");
+            case NOT_READ_ONLY ->
+                new RefusedException(UNAVAILABLE, "this server is read-only: it has no quorum, or it is a shadow");
             case BAD_ARGUMENTS -> new RefusedException(BAD_REQUEST, "the server rejected the request for " + path);
             case INVALID_ACL ->
                 new RefusedException(BAD_REQUEST, "the ACL for " + path + " is invalid; check its schemes and ids");

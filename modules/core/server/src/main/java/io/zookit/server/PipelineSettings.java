@@ -68,7 +68,7 @@ final class PipelineSettings {
                 snapshots(config),
                 retention(config),
                 budget.recentHistoryBytes(),
-                config.skipAcl(),
+                config.skipAcl() && !config.flag("shadow.enabled"),
                 config.extendedTypesEnabled(),
                 config.digestEnabled(),
                 config.reconfigEnabled(),

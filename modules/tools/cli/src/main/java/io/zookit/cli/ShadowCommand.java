@@ -68,10 +68,18 @@ final class ShadowCommand {
 
         @Override
         public Integer call() throws IOException {
-            directory().create(ShadowSource.read(source, main().properties()), port, adminPort, overrides);
+            ShadowSource ensemble = ShadowSource.read(source, main().properties());
+            directory().create(ensemble, port, adminPort, overrides);
             Config config = directory().read(Map.of());
             out().println("Wrote " + directory().configuration() + ". The members will log this shadow as server "
                     + config.serverId().orElseThrow() + ".");
+            if (Boolean.parseBoolean(config.text("sslQuorum").orElse(""))
+                    && !Boolean.parseBoolean(ensemble.entries().get("leader.closeSocketAsync"))) {
+                out().println(
+                                "WARNING: with quorum TLS and without leader.closeSocketAsync=true, a ZooKeeper leader cannot"
+                                        + " disconnect a frozen observer, and keeps all writes in its heap until the observer resumes or"
+                                        + " is killed. Never pause this shadow's process, container or virtual machine.");
+            }
             if (config.flag("admin.enableServer")) {
                 out().println("Console: http://localhost:"
                         + config.text("admin.serverPort").orElse("") + "/console");

@@ -59,8 +59,7 @@ record ShadowDirectory(Path path) {
                 entries.put(key, value);
             }
         });
-        String ensembleText = text(entries);
-        Config ensemble = Config.parse("zoo.cfg", ensembleText, Map.of());
+        Config ensemble = Config.parse("zoo.cfg", text(entries), Map.of());
         requireReachable(ensemble);
         long id = previousId(ensemble).orElseGet(() -> newId(ensemble));
         boolean secure = ensemble.secureClientPort().isPresent()
@@ -74,6 +73,7 @@ record ShadowDirectory(Path path) {
         entries.put("admin.serverPort", Integer.toString(adminPort));
         entries.put("4lw.commands.whitelist", "srvr,ruok,mntr");
         entries.put("autopurge.purgeInterval", "1");
+        entries.put("admin.restore.enabled", "false");
         entries.putAll(overrides);
         Map<String, String> fixed = new TreeMap<>(Map.of(
                 "dataDir",
@@ -97,7 +97,12 @@ record ShadowDirectory(Path path) {
         }
         Files.writeString(configuration(), text(entries));
         if (source.complete()) {
-            Files.writeString(production(), ensembleText);
+            // The report is about the members, so only their corrected addresses apply.
+            Map<String, String> members = new LinkedHashMap<>(source.entries());
+            members.replaceAll((key, value) -> key.startsWith("server.") ? overrides.getOrDefault(key, value) : value);
+            Files.writeString(production(), text(members));
+        } else {
+            Files.deleteIfExists(production());
         }
     }
 

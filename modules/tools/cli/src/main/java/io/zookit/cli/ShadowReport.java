@@ -7,6 +7,7 @@ import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.server.ServerHeap;
 import io.zookit.server.repair.ShadowRecord;
+import io.zookit.spi.MemoryBudget;
 import java.io.File;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -46,6 +47,8 @@ final class ShadowReport {
             "reads, watches and the memory that they need: no client request reaches a shadow",
             "leading: the validation of writes, session expiry, elections and performance",
             "the TLS and SASL logins of your clients",
+            "that the members have Java 17 or later, and JVM options that it accepts",
+            "heap sizes and system properties that are set elsewhere than in java.env and zookeeper-env.sh",
             "the contents of ACLs, and /zookeeper, which the digest does not cover",
             "scripts that parse log messages, change MBeans or call the admin command restore"));
 
@@ -142,6 +145,14 @@ final class ShadowReport {
         long dataBytesMax = config.number("limits.dataBytes");
         if (dataBytesMax > 0 && data.heapBytes >= dataBytesMax) {
             problems.add("The data exceeds limits.dataBytes. Raise or remove that limit.");
+        }
+        // zkShadow.sh records the member's heap size in this key.
+        long memberHeapBytes = config.number("limits.heapBytes");
+        if (dataBytesMax < 0
+                && memberHeapBytes > 0
+                && data.heapBytes >= MemoryBudget.of(memberHeapBytes).dataBytes()) {
+            problems.add("The data exceeds the data limit of the member's heap of " + (memberHeapBytes >> 20)
+                    + " MB. Increase the heap.");
         }
         if (data.ttlZnodes > 0 && !config.extendedTypesEnabled()) {
             problems.add(data.ttlZnodes + " TTL znodes would not expire. Set extendedTypesEnabled=true.");

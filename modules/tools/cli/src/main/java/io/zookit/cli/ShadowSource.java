@@ -45,8 +45,13 @@ record ShadowSource(Map<String, String> entries, boolean complete) {
 
     /** @param source a file, {@code HOST:CLIENT_PORT} or {@code HOST:QUORUM_PORT:ELECTION_PORT} */
     static ShadowSource read(String source, Map<String, String> properties) {
-        if (Files.exists(Path.of(source)) || !source.matches("[^/]+:[0-9]+")) {
+        if (Files.exists(Path.of(source))) {
             return ofFile(source, properties);
+        }
+        if (!source.matches("[^/]+:[0-9]+")) {
+            throw new ToolException(
+                    source + " is not an existing file, HOST:CLIENT_PORT or HOST:QUORUM_PORT:ELECTION_PORT.",
+                    Main.EXIT_INVALID);
         }
         try {
             if (source.matches("[^,]+:[0-9]+:[0-9]+")) {

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.inspection;
 
+import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
@@ -12,6 +13,7 @@ import io.zookit.pipeline.auth.GuardedScheme;
 import io.zookit.pipeline.auth.SessionlessAuthenticator;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;
@@ -89,12 +91,25 @@ public final class Administration implements StateAccess, AutoCloseable {
 
     private boolean mayAll(List<Id> identities) {
         Znode root = facts.state().tree().find(ZnodePath.ROOT);
+        if (root == null) {
+            return false;
+        }
+        boolean isShadow = facts.options().ensemble().sessionScope() == SessionScope.SHADOW;
+        List<Acl> acl = isShadow ? withoutWorld(root.acl()) : root.acl();
         for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
-            if (root == null || !access.allows(root.acl(), permission, identities)) {
+            if (!access.allows(acl, permission, identities)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The operator of a shadow cannot protect the root, and the members may not expose their admin ports at all. */
+    private static List<Acl> withoutWorld(List<Acl> acl) {
+        List<Acl> named = acl.stream()
+                .filter(entry -> !entry.id().scheme().equals("world"))
+                .toList();
+        return named.isEmpty() ? Acl.READ_UNSAFE : named;
     }
 
     /** A reference to a stored snapshot. */
