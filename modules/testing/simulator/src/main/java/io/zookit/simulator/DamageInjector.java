@@ -30,6 +30,8 @@ final class DamageInjector {
     /** The content of each file when it was first seen, by server id and path. */
     private final Map<String, byte[]> olderCopies = new HashMap<>();
 
+    private long membershipDamagedMicros = -1;
+
     DamageInjector(World world) {
         this.world = world;
         chance = world.chance.named("file damage");
@@ -98,6 +100,12 @@ final class DamageInjector {
             // Without a log file, a marker that names another directory looks like a changed dataLogDir.
             return;
         }
+        boolean isMembership = file.toString().contains("membership");
+        if (isMembership && membershipDamagedMicros == world.agenda.nowMicros()) {
+            // One of the two copies must survive.
+            return;
+        }
+        membershipDamagedMicros = isMembership ? world.agenda.nowMicros() : membershipDamagedMicros;
         StoredDataView before = server.storage();
         StoredDataView after = server.recoveredFromDamage(damaged.afterKill(), what);
         if ((file.toString().endsWith("Epoch") && losesEpoch(before, after))
