@@ -181,7 +181,7 @@ add_large_heap_options() {
   [ "$megabytes" -ge 4000 ] || return 0
   # A pause copies the new znodes in the young generation, which by default takes at least 5% of the heap.
   java_command+=("-XX:+UseG1GC" "-XX:MaxNewSize=96m")
-  # Old regions are collected in small steps. Marking starts above the default data limit, so that it does not slow down a restart.
+  # Old regions are collected in small steps. Marking starts late, so that it does not slow down a restart.
   java_command+=("-XX:MaxGCPauseMillis=30" "-XX:G1MixedGCCountTarget=64" "-XX:InitiatingHeapOccupancyPercent=60")
   # A heap that starts small is marked again and again while the snapshot loads. Java limits this size to the maximum heap.
   [ -z "$initial" ] || java_command+=("$initial")

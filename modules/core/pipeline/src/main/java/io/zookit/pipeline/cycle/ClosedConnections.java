@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Releases everything that is charged to a closed connection. One that still has queued requests keeps its session
  * until they have started. Started requests stay charged until they complete, or until an election interrupts them,
- * because nobody retries the requests of a closed connection.
+ * because the requests of a closed connection are not retried.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

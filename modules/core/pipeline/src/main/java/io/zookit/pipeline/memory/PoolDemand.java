@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 /**
  * Measures the part of the pool that the data must leave for other uses, and reports it so that the leader lowers the
  * data limit. These uses are ordinary connections with their watches, the history for session moves, and the listing
- * of the largest directory, without which nobody could delete its children. Large connections do not count, because
+ * of the largest directory, without which its children could not be deleted. Large connections do not count, because
  * one client could then stop all writes; the {@link MemoryShedder} closes them instead.
  *
  * <p>Not thread-safe; used only by the state thread.
