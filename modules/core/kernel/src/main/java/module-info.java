@@ -4,6 +4,7 @@ module io.zookit.kernel {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.config;
     requires org.slf4j;
+    requires java.management;
     requires jdk.management;
     requires static org.jspecify;
 
