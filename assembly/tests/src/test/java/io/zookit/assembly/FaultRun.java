@@ -262,7 +262,7 @@ final class FaultRun implements AutoCloseable {
 
     private void awaitIdleAccounts() throws Exception {
         for (Member member : ensemble.members()) {
-            if (member.lives() && schedule.plan(member).software() == Software.BUILD) {
+            if (member.lives() && member.runsThisBuild()) {
                 Waiting.until(
                         () -> member.word("mntr").contains("zk_request_memory_bytes\t0\n"),
                         () -> "server " + member.id() + " releases the memory of all requests\n" + member.word("mntr"));

@@ -118,6 +118,11 @@ final class Member implements AutoCloseable {
         distribution = other;
     }
 
+    /** Returns whether the member runs this build, and not ZooKeeper or another distribution. */
+    boolean runsThisBuild() {
+        return kind == Kind.OURS && distribution.equals(Distribution.built());
+    }
+
     /** Selects the version of the next Apache ZooKeeper process; see {@link ApacheServer#jars}. */
     void apacheVersion(String version) {
         apacheJars = ApacheServer.jars(version);
