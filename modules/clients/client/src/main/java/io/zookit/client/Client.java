@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -477,7 +478,16 @@ public final class Client implements AutoCloseable {
      * is accepted; the transfer itself can still fail. Requires a Zookit server and write permission on {@code /zookeeper/config}.
      */
     public CompletableFuture<Boolean> transferLeadership(long serverId) {
-        return sender.control(ControlRequest.TRANSFER_LEADERSHIP, serverId, response -> true);
+        return sender.control(OptionalLong.empty(), ControlRequest.TRANSFER_LEADERSHIP, serverId, response -> true);
+    }
+
+    /**
+     * Like {@link #transferLeadership(long)}, but only if the connected server is {@code leaderId}. Fails like
+     * {@link #drain(long, boolean)} otherwise.
+     */
+    public CompletableFuture<Boolean> transferLeadership(long leaderId, long targetId) {
+        return sender.control(
+                OptionalLong.of(leaderId), ControlRequest.TRANSFER_LEADERSHIP, targetId, response -> true);
     }
 
     /**
@@ -486,7 +496,17 @@ public final class Client implements AutoCloseable {
      * permission on {@code /zookeeper/config}.
      */
     public CompletableFuture<Boolean> drain(boolean draining) {
-        return sender.control(ControlRequest.DRAIN, draining ? 1 : 0, response -> true);
+        return sender.control(OptionalLong.empty(), ControlRequest.DRAIN, draining ? 1 : 0, response -> true);
+    }
+
+    /**
+     * Like {@link #drain(boolean)}, but only if the connected server is the member with the given id. Prefer this
+     * method, because a gateway, a load balancer or a reconnect can lead to any member. Another server does nothing
+     * and responds with {@link ErrorCode#BAD_ARGUMENTS}. Build 4 and earlier respond with
+     * {@link ErrorCode#UNIMPLEMENTED}.
+     */
+    public CompletableFuture<Boolean> drain(long serverId, boolean draining) {
+        return sender.control(OptionalLong.of(serverId), ControlRequest.DRAIN, draining ? 1 : 0, response -> true);
     }
 
     /**
@@ -496,7 +516,15 @@ public final class Client implements AutoCloseable {
      * @param dryRun whether only to validate the file and to list the changes
      */
     public CompletableFuture<ReloadReport> reload(boolean dryRun) {
-        return new ReloadPoller(sender, environment).start(dryRun);
+        return new ReloadPoller(sender, environment, OptionalLong.empty()).start(dryRun);
+    }
+
+    /**
+     * Like {@link #reload(boolean)}, but only if the connected server is the member with the given id. Fails like
+     * {@link #drain(long, boolean)} otherwise.
+     */
+    public CompletableFuture<ReloadReport> reload(long serverId, boolean dryRun) {
+        return new ReloadPoller(sender, environment, OptionalLong.of(serverId)).start(dryRun);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ControlRequest;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -56,8 +57,8 @@ final class RequestSender implements StreamCalls.SessionThreads {
         return send(call);
     }
 
-    <T> CompletableFuture<T> control(int action, long argument, Call.Decoder<T> decoder) {
-        Call<T> call = call(OpCode.NOTIFICATION, "", Requests.control(action, argument), decoder);
+    <T> CompletableFuture<T> control(OptionalLong serverId, int action, long argument, Call.Decoder<T> decoder) {
+        Call<T> call = call(OpCode.NOTIFICATION, "", Requests.control(serverId, action, argument), decoder);
         call.number = ControlRequest.NUMBER;
         return send(call);
     }

@@ -13,11 +13,12 @@ import java.util.OptionalLong;
 
 /**
  * Handles an operator's request to transfer leadership or to drain a server ({@link ControlRequest}). The request acts
- * on the server that receives it and creates no transaction. Like a reconfiguration, it requires write permission on
+ * on the server that receives it, unless it names another one, and creates no transaction. Like a reconfiguration, it requires write permission on
  * {@code /zookeeper/config}.
  */
 final class ControlOperation implements ReadOperation<ControlOperation.Control> {
-    record Control(int action, long argument) implements RequestBody {}
+    /** @param serverId the only member that may execute the request, or empty for any server */
+    record Control(int action, long argument, OptionalLong serverId) implements RequestBody {}
 
     private final MemberControl member;
     private final ReloadControl reloads;
@@ -34,7 +35,13 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
 
     @Override
     public Control decode(JuteReader body) {
-        return new Control(body.readInt(), body.readLong());
+        int action = body.readInt();
+        long argument = body.readLong();
+        boolean named = (action & ControlRequest.NAMES_MEMBER) != 0;
+        return new Control(
+                action & ~ControlRequest.NAMES_MEMBER,
+                argument,
+                named ? OptionalLong.of(body.readLong()) : OptionalLong.empty());
     }
 
     @Override
@@ -43,6 +50,9 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
         Caller caller = context.caller();
         if (config == null || !context.access().mayOperate(config.acl(), caller.identities())) {
             return ErrorCode.NO_AUTH;
+        }
+        if (request.serverId().isPresent() && !member.hasId(request.serverId().getAsLong())) {
+            return ErrorCode.BAD_ARGUMENTS;
         }
         long argument = request.argument();
         return switch (request.action()) {

@@ -7,6 +7,11 @@ public interface MemberControl {
     /** The control of a standalone server, which supports no request. */
     MemberControl NONE = new MemberControl() {
         @Override
+        public boolean hasId(long serverId) {
+            return false;
+        }
+
+        @Override
         public ErrorCode transferLeadership(long target, Caller caller) {
             return ErrorCode.UNIMPLEMENTED;
         }
@@ -16,6 +21,9 @@ public interface MemberControl {
             return ErrorCode.UNIMPLEMENTED;
         }
     };
+
+    /** Returns whether this server is the ensemble member with the given id. */
+    boolean hasId(long serverId);
 
     /** Starts to transfer the leadership, and returns OK or the error code without waiting for the result. */
     ErrorCode transferLeadership(long target, Caller caller);

@@ -85,7 +85,13 @@ final class ClientStages {
         controller = role.isStandalone()
                 ? null
                 : new MemberController(
-                        role, server.ensemble(), this::connections, state.relays, state.tasks, state.attributes);
+                        options.description().machine().serverId(),
+                        role,
+                        server.ensemble(),
+                        this::connections,
+                        state.relays,
+                        state.tasks,
+                        state.attributes);
         reloads = new ReloadRequests(parts.threads().apply("reload"), parts.random());
 
         // ACCEPT, DECODE and AUTHENTICATE.

@@ -58,6 +58,11 @@ final class AddressBook {
 
     /** Returns the address at which a member accepts this kind of connection, if it is known. */
     Optional<Endpoint> find(ServerLine member) {
+        return declared(member).or(() -> lastResponded(member.id()));
+    }
+
+    /** Like {@link #find}, but considers only the member's server line and what the member has published. */
+    Optional<Endpoint> declared(ServerLine member) {
         Optional<Endpoint> tls = securePort(member);
         if (secure && tls.isPresent()) {
             return tls;
@@ -69,8 +74,15 @@ final class AddressBook {
                 // Ignore the loopback address of a remote member, because connecting to it would reach this host
                 // instead.
                 .filter(address ->
-                        !address.isLoopback() || member.quorumAddress().isLoopback())
-                .or(() -> lastResponded(member.id()));
+                        !address.isLoopback() || member.quorumAddress().isLoopback());
+    }
+
+    /** Returns whether a member listens on all addresses of its host, which is the default. */
+    boolean listensEverywhere(ServerLine member) {
+        return Optional.ofNullable((secure ? securePorts : plainPorts).get(member.id()))
+                .or(secure ? member::secureClientBinding : member::clientBinding)
+                .map(Endpoint::isWildcard)
+                .orElse(true);
     }
 
     /** Returns the address at which a member has last responded, if any. */

@@ -1,7 +1,7 @@
 package io.zookit.status;
 
 import io.zookit.wire.Endpoint;
-import java.util.Optional;
+import java.util.List;
 
 /** The network operations of a status query. Each operation has a timeout. Implementations must be thread-safe. */
 public interface Network {
@@ -11,8 +11,11 @@ public interface Network {
     /** Opens a TCP connection and closes it again. */
     void connect(Endpoint server) throws ProbeException;
 
-    /** Returns the numeric address of a host, or empty if the name does not resolve. */
-    Optional<String> resolve(String host);
+    /** Returns the numeric addresses of a host, or none if the name does not resolve. */
+    List<String> resolve(String host);
+
+    /** Returns whether a numeric address belongs to this machine. */
+    boolean isLocal(String address);
 
     /** Returns whether requests use TLS. */
     boolean isSecure();

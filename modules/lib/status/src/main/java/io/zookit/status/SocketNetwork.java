@@ -8,24 +8,40 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Network} of TCP sockets, optionally with TLS. Thread-safe. */
+/**
+ * A {@link Network} of TCP sockets, optionally with TLS. Each operation resolves the host name again and tries its
+ * addresses in turn, starting with the one that has last worked. Thread-safe.
+ */
 public final class SocketNetwork implements Network {
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
     private static final int CHUNK_BYTES = 8 << 10;
 
     private final @Nullable SSLSocketFactory tls;
     private final int timeoutMillis;
+    private final Function<Endpoint, String> certifiedNames;
+    /** Contains only the names that have several addresses. */
+    private final Map<Endpoint, InetAddress> lastWorking = new ConcurrentHashMap<>();
+
+    private interface Attempt {
+        String run(InetSocketAddress address) throws ProbeException;
+    }
 
     /**
      * Creates a network.
@@ -34,17 +50,69 @@ public final class SocketNetwork implements Network {
      * @param timeoutMillis the time limit for connecting, and again for a response
      */
     public SocketNetwork(@Nullable SSLSocketFactory tls, int timeoutMillis) {
+        this(tls, timeoutMillis, Endpoint::host);
+    }
+
+    /**
+     * Creates a network for a caller that resolves some names itself.
+     *
+     * @param certifiedNames returns the host name that a server's certificate must match; must be thread-safe
+     */
+    public SocketNetwork(@Nullable SSLSocketFactory tls, int timeoutMillis, Function<Endpoint, String> certifiedNames) {
+        this.certifiedNames = certifiedNames;
         this.tls = tls;
         this.timeoutMillis = timeoutMillis;
     }
 
     @Override
     public String request(Endpoint server, String command) throws ProbeException {
+        return tryAddresses(server, address -> request(address, certifiedNames.apply(server), command));
+    }
+
+    /** Resolves a server's name, and returns the address to try first. It is unresolved if the name has none. */
+    public InetSocketAddress address(Endpoint server) {
+        List<InetAddress> addresses = inOrder(server);
+        return addresses.isEmpty()
+                ? InetSocketAddress.createUnresolved(server.host(), server.port())
+                : new InetSocketAddress(addresses.get(0), server.port());
+    }
+
+    private List<InetAddress> inOrder(Endpoint server) {
+        List<InetAddress> addresses = new ArrayList<>(lookUp(server.host()));
+        InetAddress last = lastWorking.get(server);
+        if (last != null && addresses.remove(last)) {
+            addresses.add(0, last);
+        }
+        return addresses;
+    }
+
+    private String tryAddresses(Endpoint server, Attempt attempt) throws ProbeException {
+        List<InetAddress> addresses = inOrder(server);
+        ProbeException first = null;
+        for (InetAddress address : addresses) {
+            try {
+                String response = attempt.run(new InetSocketAddress(address, server.port()));
+                if (addresses.size() > 1) {
+                    lastWorking.put(server, address);
+                }
+                return response;
+            } catch (ProbeException failure) {
+                // A server may reject one command of a probe. The response of another server must not replace that.
+                if (failure.kind() == Kind.REJECTED) {
+                    throw failure;
+                }
+                first = first == null ? failure : first;
+            }
+        }
+        throw first != null ? first : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
+    }
+
+    private String request(InetSocketAddress server, String name, String command) throws ProbeException {
         ByteArrayOutputStream response = new ByteArrayOutputStream();
         try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             connect(plain, server);
             plain.setSoTimeout(timeoutMillis);
-            read(FourLetterClient.request(plain, server.host(), command, tls), response);
+            read(FourLetterClient.request(plain, name, command, tls), response);
         } catch (IOException failure) {
             if (failure instanceof SocketTimeoutException || failure.getCause() instanceof SocketTimeoutException) {
                 throw new ProbeException(
@@ -73,18 +141,19 @@ public final class SocketNetwork implements Network {
 
     @Override
     public void connect(Endpoint server) throws ProbeException {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            connect(socket, server);
-        } catch (IOException failure) {
-            throw new ProbeException(Kind.REJECTED, "connection closed: " + failure.getMessage());
-        }
+        tryAddresses(server, address -> {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+                connect(socket, address);
+                return "";
+            } catch (IOException failure) {
+                throw new ProbeException(Kind.REJECTED, "connection closed: " + failure.getMessage());
+            }
+        });
     }
 
-    private void connect(Socket socket, Endpoint server) throws ProbeException {
+    private void connect(Socket socket, InetSocketAddress server) throws ProbeException {
         try {
-            socket.connect(new InetSocketAddress(server.host(), server.port()), timeoutMillis);
-        } catch (UnknownHostException unresolved) {
-            throw new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
+            socket.connect(server, timeoutMillis);
         } catch (SocketTimeoutException silent) {
             throw new ProbeException(Kind.NO_CONNECTION, "no connection within " + timeoutMillis + " ms");
         } catch (IOException failure) {
@@ -98,11 +167,25 @@ public final class SocketNetwork implements Network {
     }
 
     @Override
-    public Optional<String> resolve(String host) {
+    public List<String> resolve(String host) {
+        return lookUp(host).stream().map(InetAddress::getHostAddress).toList();
+    }
+
+    private static List<InetAddress> lookUp(String host) {
         try {
-            return Optional.of(InetAddress.getByName(host).getHostAddress());
+            return Stream.of(InetAddress.getAllByName(host)).distinct().toList();
         } catch (UnknownHostException unresolved) {
-            return Optional.empty();
+            return List.of();
+        }
+    }
+
+    @Override
+    public boolean isLocal(String address) {
+        try {
+            InetAddress parsed = InetAddress.getByName(address);
+            return parsed.isLoopbackAddress() || NetworkInterface.getByInetAddress(parsed) != null;
+        } catch (IOException unknown) {
+            return false;
         }
     }
 

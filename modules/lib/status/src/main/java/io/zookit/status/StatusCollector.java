@@ -36,20 +36,37 @@ public final class StatusCollector {
     private final Tasks tasks;
     private final LongSupplier wallMillis;
     private final AddressBook book;
+    private final GivenAddresses givenAddresses;
     private @Nullable EnsembleConfig config;
 
     /**
-     * Creates a collector.
+     * Creates a collector with the policy {@link AddressPolicy#PREFER_OWN}.
      *
      * @param threads creates a daemon thread for each probe
      * @param wallMillis supplies the time stamp of a status
      */
     public StatusCollector(Network network, MembershipLookup lookup, ThreadFactory threads, LongSupplier wallMillis) {
+        this(network, lookup, threads, wallMillis, AddressPolicy.PREFER_OWN);
+    }
+
+    /** Creates a collector with a policy for the given addresses. */
+    public StatusCollector(
+            Network network,
+            MembershipLookup lookup,
+            ThreadFactory threads,
+            LongSupplier wallMillis,
+            AddressPolicy policy) {
         this.network = network;
         this.probe = new MemberProbe(network, lookup);
         this.tasks = new Tasks(threads, (long) TIMEOUTS_PER_PROBE * network.timeoutMillis());
         this.wallMillis = wallMillis;
         this.book = new AddressBook(network.isSecure());
+        this.givenAddresses = new GivenAddresses(policy, network, probe, book);
+    }
+
+    /** Returns whether a given address has led to different members in successive calls, as a load balancer does. */
+    public boolean isShared(Endpoint address) {
+        return givenAddresses.isShared(address);
     }
 
     /** Collects the status from outside the ensemble, starting at one or more client addresses. */
@@ -59,7 +76,14 @@ public final class StatusCollector {
 
     /** Like {@link #collect(List)}, and also tests a write through each serving member. */
     public EnsembleStatus collect(List<Endpoint> servers, WriteCheck writes) throws InterruptedException {
-        return complete(tasks.map(servers, this::observe, StatusCollector::late), null, writes);
+        List<Observation> given = tasks.map(servers, this::observe, StatusCollector::late);
+        givenAddresses.update(given);
+        EnsembleConfig members = adoptConfig(given);
+        if (members != null) {
+            assignIds(members, given);
+            given = tasks.map(given, seen -> givenAddresses.atOwnAddress(seen, members), seen -> seen);
+        }
+        return complete(given, null, writes);
     }
 
     /**
@@ -123,12 +147,16 @@ public final class StatusCollector {
     /** Returns the results of the members that could be checked. */
     private Map<Endpoint, WriteCheck.Result> checkWrites(List<Observation> all, WriteCheck writes)
             throws InterruptedException {
-        List<Endpoint> serving = all.stream()
+        Map<Endpoint, Observation> byAddress = new HashMap<>();
+        all.stream()
                 .filter(seen -> writes != WriteCheck.NONE && seen.serves())
-                .map(seen -> Objects.requireNonNull(seen.address()))
-                .distinct()
-                .toList();
-        List<WriteCheck.Result> results = tasks.map(serving, writes::check, server -> WriteCheck.Result.TIMED_OUT);
+                .forEach(seen -> byAddress.putIfAbsent(Objects.requireNonNull(seen.address()), seen));
+        List<Endpoint> serving = List.copyOf(byAddress.keySet());
+        List<WriteCheck.Result> results = tasks.map(
+                serving,
+                server -> writes.check(
+                        server, Objects.requireNonNull(byAddress.get(server)).id()),
+                server -> WriteCheck.Result.TIMED_OUT);
         Map<Endpoint, WriteCheck.Result> written = new HashMap<>();
         for (int i = 0; i < serving.size(); i++) {
             if (results.get(i) != WriteCheck.Result.NOT_CHECKED) {
@@ -204,7 +232,8 @@ public final class StatusCollector {
                 .map(Endpoint::host)
                 .distinct()
                 .toList();
-        List<String> resolved = tasks.map(names, name -> network.resolve(name).orElse(name), name -> name);
+        List<String> resolved = tasks.map(
+                names, name -> network.resolve(name).stream().findFirst().orElse(name), name -> name);
         Map<String, String> hosts = new HashMap<>();
         for (int i = 0; i < names.size(); i++) {
             hosts.put(names.get(i), resolved.get(i));

@@ -1,12 +1,13 @@
 package io.zookit.status;
 
 import io.zookit.wire.Endpoint;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether a serving member can commit a transaction, without changing a znode. Must be thread-safe. */
 @FunctionalInterface
 public interface WriteCheck {
     /** A check that tests nothing. */
-    WriteCheck NONE = server -> Result.NOT_CHECKED;
+    WriteCheck NONE = (server, serverId) -> Result.NOT_CHECKED;
 
     /** The result of a check. */
     enum Result {
@@ -17,6 +18,10 @@ public interface WriteCheck {
         NOT_CHECKED
     }
 
-    /** Checks the server at an address. */
-    Result check(Endpoint server);
+    /**
+     * Checks the server at an address.
+     *
+     * @param serverId the member that the result must refer to, or {@code null} if its id is not known
+     */
+    Result check(Endpoint server, @Nullable Long serverId);
 }

@@ -3,6 +3,7 @@ package io.zookit.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.status.EnsembleStatus.Health;
 import io.zookit.status.MemberStatus.Field;
@@ -56,8 +57,13 @@ class StatusCollectorTest {
         }
 
         @Override
-        public Optional<String> resolve(String host) {
-            return Optional.of(host.replace("zk", "10.0.0."));
+        public List<String> resolve(String host) {
+            return List.of(host.replace("zk", "10.0.0."));
+        }
+
+        @Override
+        public boolean isLocal(String address) {
+            return address.equals("localhost") || address.equals("10.0.0.1");
         }
 
         @Override
@@ -141,7 +147,7 @@ class StatusCollectorTest {
         healthy();
         EnsembleStatus status = collector.collect(
                 Endpoint.parseAll("zk1"),
-                server -> server.host().equals("zk3") ? WriteCheck.Result.TIMED_OUT : WriteCheck.Result.COMPLETED);
+                (server, id) -> id == 3 ? WriteCheck.Result.TIMED_OUT : WriteCheck.Result.COMPLETED);
         assertEquals(List.of("Server 3 did not complete a write in time."), status.problems());
         assertEquals(0, status.faultTolerance());
     }
@@ -204,6 +210,82 @@ class StatusCollectorTest {
         assertEquals(Health.HEALTHY, status.health());
         assertEquals(1, status.faultTolerance());
         assertEquals(2L, status.fields().get("leader"));
+    }
+
+    private static Endpoint addressOf(long id, EnsembleStatus status) {
+        return status.member(id).orElseThrow().address();
+    }
+
+    private StatusCollector collector(AddressPolicy policy) {
+        return new StatusCollector(network, MembershipLookup.NONE, Thread::new, () -> 7, policy);
+    }
+
+    @Test
+    void aGatewaysAddressIsReplacedWithTheMembersOwn() throws InterruptedException {
+        healthy();
+        zookit("localhost:2180", serving(3, "follower").peer(3, PeerField.ADDRESS, "0.0.0.0:2181"));
+        EnsembleStatus status = collect("localhost:2180");
+        assertEquals("1:serving 2:serving 3:serving", states(status));
+        assertEquals(Endpoint.of("zk3"), addressOf(3, status));
+
+        network.servers.remove("localhost:2180");
+        assertEquals(Endpoint.of("zk3"), addressOf(3, collect("localhost:2180")));
+    }
+
+    @Test
+    void aForwardedPortIsKeptUnlessTheSameMemberRespondsAtItsOwnAddress() throws InterruptedException {
+        zookit("localhost:2181", serving(2, "leader"));
+        assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
+        zookit("zk2:2181", serving(3, "follower"));
+        assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
+        zookit(
+                "zk2:2181",
+                MemberStatus.builder()
+                        .set(Field.ID, 2)
+                        .set(Field.STATE, "leaderless")
+                        .config("server.2=other:1:2"));
+        assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
+    }
+
+    @Test
+    void anotherNameOfTheMembersOwnPortIsKept() throws InterruptedException {
+        healthy();
+        zookit("10.0.0.3:2181", serving(3, "follower"));
+        assertEquals(Endpoint.of("10.0.0.3"), addressOf(3, collect("10.0.0.3")));
+        zookit("localhost:2181", serving(1, "follower"));
+        assertEquals(Endpoint.of("localhost"), addressOf(1, collect("localhost")));
+
+        // A gateway can use this port if the member listens on one address only.
+        zookit("localhost:2181", serving(1, "follower").peer(1, PeerField.ADDRESS, "zk1:2181"));
+        assertEquals(Endpoint.of("zk1"), addressOf(1, collect("localhost")));
+    }
+
+    @Test
+    void aPreferredAddressIsReplacedOnceItHasLedToTwoMembers() throws InterruptedException {
+        healthy();
+        StatusCollector preferring = collector(AddressPolicy.PREFER_GIVEN);
+        StatusCollector keeping = collector(AddressPolicy.KEEP_GIVEN);
+        List<Endpoint> given = Endpoint.parseAll("balancer");
+        zookit("balancer:2181", serving(2, "leader"));
+        assertEquals(given.get(0), addressOf(2, preferring.collect(given)));
+        assertEquals(given.get(0), addressOf(2, keeping.collect(given)));
+        assertFalse(keeping.isShared(given.get(0)));
+
+        zookit("balancer:2181", serving(3, "follower"));
+        assertEquals(Endpoint.of("zk3"), addressOf(3, preferring.collect(given)));
+        assertEquals(given.get(0), addressOf(3, keeping.collect(given)));
+        assertTrue(keeping.isShared(given.get(0)));
+    }
+
+    @Test
+    void aMemberThatHasLeftTheGivenAddressIsFoundAtItsNewOne() throws InterruptedException {
+        healthy();
+        StatusCollector preferring = collector(AddressPolicy.PREFER_GIVEN);
+        List<Endpoint> given = Endpoint.parseAll("10.9.9.9");
+        zookit("10.9.9.9:2181", serving(3, "follower"));
+        preferring.collect(given);
+        network.servers.remove("10.9.9.9:2181");
+        assertEquals("1:serving 2:serving 3:serving", states(preferring.collect(given)));
     }
 
     @Test

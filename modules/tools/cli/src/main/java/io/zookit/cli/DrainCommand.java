@@ -2,12 +2,10 @@ package io.zookit.cli;
 
 import static io.zookit.cli.EnsembleAccess.refusal;
 
-import io.zookit.client.Client;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
-import io.zookit.wire.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,7 +55,8 @@ final class DrainCommand extends EnsembleCommand {
         if (member.state() != MemberState.SERVING) {
             throw refusal("Server " + id + " is not serving clients. " + String.join(" ", status.problems()));
         }
-        Endpoint address = LeaderTransfer.controlAddress(member);
+        // Refuse before the leadership is moved.
+        MemberSession.controlAddress(member);
         if (!undo) {
             checkQuorum(status, id);
             Optional<Long> successor = member.leads() ? LeaderTransfer.successor(status) : Optional.empty();
@@ -70,8 +69,8 @@ final class DrainCommand extends EnsembleCommand {
                                 + describe(status) + " Use --force to drain it without moving the leadership.");
             }
         }
-        try (Client client = ensemble.connect(List.of(address))) {
-            if (!EnsembleAccess.confirmed(client.drain(!undo))) {
+        try (MemberSession session = MemberSession.open(ensemble, member)) {
+            if (!EnsembleAccess.confirmed(session.drain(!undo))) {
                 throw refusal("The connection to server " + id + " was lost. Check the status and retry.");
             }
         }

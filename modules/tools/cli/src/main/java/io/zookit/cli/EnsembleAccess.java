@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Connects a command to a running ensemble: collects its status, and opens administrative sessions. Not thread-safe. */
 final class EnsembleAccess {
@@ -90,7 +91,7 @@ final class EnsembleAccess {
     }
 
     /** Commits a transaction that changes nothing. A success is not tested again for the lifetime of a lookup. */
-    private WriteCheck.Result checkWrite(Endpoint server) {
+    private WriteCheck.Result checkWrite(Endpoint server, @Nullable Long serverId) {
         Long last = writtenNanos.get(server);
         if (last != null && System.nanoTime() - last < lookupLifetime.toNanos()) {
             return WriteCheck.Result.NOT_CHECKED;
@@ -103,11 +104,20 @@ final class EnsembleAccess {
             WriteCheck.Result found = result.completeOnTimeout(
                             WriteCheck.Result.TIMED_OUT, 2L * probeMillis, TimeUnit.MILLISECONDS)
                     .join();
+            if (serverId != null && client.sessionId() != 0 && !wasOpenedBy(client, serverId)) {
+                // A gateway or a load balancer has chosen another member.
+                return WriteCheck.Result.NOT_CHECKED;
+            }
             if (found == WriteCheck.Result.COMPLETED) {
                 writtenNanos.put(server, System.nanoTime());
             }
             return found;
         }
+    }
+
+    /** Returns whether a member has created a client's session. A session id contains the low byte of the server id. */
+    static boolean wasOpenedBy(Client client, long serverId) {
+        return client.sessionId() >>> SERVER_SHIFT == (serverId & 0xff);
     }
 
     /** Returns the status, including a server that is not a member yet. */
@@ -206,6 +216,8 @@ final class EnsembleAccess {
                 return false;
             }
             throw refusal(explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+        } catch (IllegalStateException failure) {
+            throw failure.getCause() instanceof ToolException refused ? refused : failure;
         }
     }
 

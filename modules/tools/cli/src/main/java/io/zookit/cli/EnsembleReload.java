@@ -1,15 +1,11 @@
 package io.zookit.cli;
 
 import io.zookit.cli.ReloadOutcome.State;
-import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ReloadReport;
 import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.MemberStatus.Field;
-import io.zookit.wire.Endpoint;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,25 +22,22 @@ final class EnsembleReload {
     }
 
     ReloadOutcome request(Member member, boolean dryRun) throws InterruptedException {
-        try (Client client = ensemble.connect(List.of(address(member)))) {
-            CompletableFuture<ReloadReport> report = client.reload(dryRun);
+        try (MemberSession session = MemberSession.open(ensemble, member)) {
+            CompletableFuture<ReloadReport> report = session.reload(dryRun);
             return ReloadOutcome.of(member.name(), report.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
         } catch (ToolException unreachable) {
             return ReloadOutcome.without(member.name(), State.SKIPPED, String.valueOf(unreachable.getMessage()));
         } catch (TimeoutException silent) {
             return lost(member, dryRun, "It has not responded in " + timeout.toSeconds() + " s.");
         } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof ToolException elsewhere) {
+                return ReloadOutcome.without(member.name(), State.SKIPPED, String.valueOf(elsewhere.getMessage()));
+            }
             if (!(failure.getCause() instanceof ClientException refusal)) {
                 return lost(member, dryRun, String.valueOf(failure.getCause()));
             }
             return refused(member, dryRun, refusal);
         }
-    }
-
-    private static Endpoint address(Member member) {
-        Endpoint address = member.address();
-        boolean standalone = "standalone".equals(member.report().text(Field.ROLE));
-        return standalone && address != null ? address : LeaderTransfer.controlAddress(member);
     }
 
     private static ReloadOutcome refused(Member member, boolean dryRun, ClientException refusal) {

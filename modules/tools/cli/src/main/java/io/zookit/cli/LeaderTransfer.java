@@ -2,14 +2,11 @@ package io.zookit.cli;
 
 import static io.zookit.cli.EnsembleAccess.refusal;
 
-import io.zookit.client.Client;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
-import io.zookit.wire.Endpoint;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,18 +30,6 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
         return status.members().stream().anyMatch(member -> member.voter() && member.diverged() && !member.leads());
     }
 
-    /** Returns the address of a member, and refuses to continue unless it accepts administrative requests there. */
-    static Endpoint controlAddress(Member member) {
-        if (member.report().text(Field.STATE) == null || member.address() == null) {
-            throw refusal("Cannot connect to " + member.name() + ": " + member.detail() + ".");
-        }
-        if (member.report().text(Field.DRAINING) == null) {
-            throw refusal("This command is not supported by " + member.name() + ", which runs version "
-                    + member.report().text(Field.VERSION) + ".");
-        }
-        return member.address();
-    }
-
     /**
      * Makes a voter the leader, and returns when the members that were serving are serving again.
      *
@@ -59,8 +44,8 @@ record LeaderTransfer(EnsembleAccess ensemble, Duration timeout) {
         if (!next.inQuorum() || next.draining() || next.diverged()) {
             throw refusal("Server " + target + " cannot lead now. " + String.join(" ", before.problems()));
         }
-        try (Client client = ensemble.connect(List.of(controlAddress(leader)))) {
-            boolean confirmed = EnsembleAccess.confirmed(client.transferLeadership(target));
+        try (MemberSession session = MemberSession.open(ensemble, leader)) {
+            boolean confirmed = EnsembleAccess.confirmed(session.transferLeadership(target));
             // If the request was not confirmed, ignore any failure that the leader reports, because it may belong to an
             // earlier transfer.
             Long requested = confirmed ? leader.id() : null;

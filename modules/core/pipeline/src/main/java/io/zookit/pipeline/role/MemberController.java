@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberController implements MemberControl {
     private static final Logger LOG = LoggerFactory.getLogger(MemberController.class);
 
+    private final long serverId;
     private final ServerRole role;
     private final EnsembleConsensus consensus;
     private final Supplier<Collection<ClientConnection>> connections;
@@ -35,12 +36,14 @@ public final class MemberController implements MemberControl {
 
     /** Creates the controller. {@code connections} supplies all client connections. */
     public MemberController(
+            long serverId,
             ServerRole role,
             EnsembleConsensus consensus,
             Supplier<Collection<ClientConnection>> connections,
             RelayHeartbeats relays,
             StateTaskQueue tasks,
             MemberAttributes attributes) {
+        this.serverId = serverId;
         this.attributes = attributes;
         this.role = role;
         this.consensus = consensus;
@@ -52,6 +55,11 @@ public final class MemberController implements MemberControl {
     /** Returns the result of the last transfer in lowercase, {@code pending}, or {@code null} if none was requested. */
     public @Nullable String lastTransfer() {
         return lastTransfer;
+    }
+
+    @Override
+    public boolean hasId(long id) {
+        return id == serverId;
     }
 
     @Override
