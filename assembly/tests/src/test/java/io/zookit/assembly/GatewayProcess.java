@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,12 @@ final class GatewayProcess implements AutoCloseable {
 
     /** Starts a gateway with the lines of a configuration file and further options, and waits until it listens. */
     GatewayProcess(Path directory, String servers, List<String> lines, String... options) {
+        this(directory, Map.of(), servers, lines, options);
+    }
+
+    /** Starts a gateway with additional environment variables. */
+    GatewayProcess(
+            Path directory, Map<String, String> environment, String servers, List<String> lines, String... options) {
         try {
             Path file = Files.writeString(
                     Files.createDirectories(directory).resolve("gateway-" + port + ".cfg"),
@@ -26,7 +33,7 @@ final class GatewayProcess implements AutoCloseable {
             List<String> all = new ArrayList<>(List.of(
                     "--servers=" + servers, "--port=" + port, "--metrics-port=" + metricsPort, "--config=" + file));
             all.addAll(List.of(options));
-            running = launch(directory, all);
+            running = launch(directory, environment, all);
             running.awaitLine("Gateway is ready");
         } catch (IOException | InterruptedException e) {
             throw new AssertionError("Cannot start a gateway", e);
@@ -39,11 +46,18 @@ final class GatewayProcess implements AutoCloseable {
     }
 
     static Running launch(Path directory, List<String> options) {
+        return launch(directory, Map.of(), options);
+    }
+
+    static Running launch(Path directory, Map<String, String> environment, List<String> options) {
         List<String> command = new ArrayList<>(options);
         command.add(
                 0, Distribution.built().directory().resolve("bin/zkGateway.sh").toString());
-        return Running.start(
-                directory, Map.of("GATEWAY_JVMFLAGS", "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"), command);
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put(
+                "GATEWAY_JVMFLAGS",
+                "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 " + environment.getOrDefault("GATEWAY_JVMFLAGS", ""));
+        return Running.start(directory, variables, command);
     }
 
     int port() {

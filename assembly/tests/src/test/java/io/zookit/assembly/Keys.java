@@ -51,6 +51,15 @@ final class Keys {
                 .buildIssuedBy(authority);
     }
 
+    /** Issues a certificate that matches one host name, and no address. */
+    X509Bundle issueForHost(String host) throws Exception {
+        return new CertificateBuilder()
+                .ecp256()
+                .subject("CN=" + host)
+                .addSanDnsName(host)
+                .buildIssuedBy(authority);
+    }
+
     X509Bundle issueExpired(String name) throws Exception {
         return named(name)
                 .notBefore(Instant.now().minus(Duration.ofDays(20)))

@@ -1,6 +1,7 @@
 package io.zookit.gateway;
 
 import io.zookit.kernel.NamedThreads;
+import io.zookit.status.AddressPolicy;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberState;
@@ -12,6 +13,7 @@ import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,8 @@ final class MemberMonitor {
      * The state of one member.
      *
      * @param name identifies the member across queries
+     * @param endpoint its host name, which its certificate must match; several members may share one
+     * @param address the address of that name at which the member is reached; unresolved if the name has none
      * @param serving whether it accepts sessions
      * @param plain whether it is known to lack gateway support
      * @param text the state for log messages
@@ -34,17 +38,24 @@ final class MemberMonitor {
 
     private final GatewayOptions options;
     private final Consumer<List<Report>> listener;
+    private final ServerAddresses servers;
+    private final SocketNetwork network;
     private final StatusCollector collector;
+    private List<Endpoint> inUse = List.of();
     private boolean outage;
 
     MemberMonitor(GatewayOptions options, Consumer<List<Report>> listener) {
         this.options = options;
         this.listener = listener;
+        this.servers = new ServerAddresses(options.servers());
+        this.network = new SocketNetwork(options.memberTls(), TIMEOUT_MILLIS, address -> servers.listed(address)
+                .host());
         this.collector = new StatusCollector(
-                new SocketNetwork(options.memberTls(), TIMEOUT_MILLIS),
+                network,
                 MembershipLookup.NONE,
                 new NamedThreads("gateway", "probe"),
-                System::currentTimeMillis);
+                System::currentTimeMillis,
+                options.discovery() ? AddressPolicy.PREFER_GIVEN : AddressPolicy.KEEP_GIVEN);
     }
 
     /** Repeats the query until the thread is interrupted. */
@@ -61,7 +72,12 @@ final class MemberMonitor {
     }
 
     void query() throws InterruptedException {
-        EnsembleStatus status = collector.collect(options.servers());
+        List<Endpoint> given = servers.resolve(network::resolve, inUse);
+        EnsembleStatus status = collector.collect(given);
+        inUse = status.members().stream()
+                .map(EnsembleStatus.Member::address)
+                .filter(Objects::nonNull)
+                .toList();
         EnsembleConfig config = status.config();
         List<Report> reports = new ArrayList<>();
         for (EnsembleStatus.Member member : status.members()) {
@@ -70,12 +86,27 @@ final class MemberMonitor {
                     config != null && member.id() != null && !config.servers().containsKey(member.id());
             if (endpoint != null
                     && !removed
-                    && (options.discovery() || options.servers().contains(endpoint))) {
+                    && !isSpareAddress(member, endpoint, status)
+                    && (options.discovery() || given.contains(endpoint))) {
                 reports.add(report(member, endpoint));
             }
         }
         outage = reports.stream().noneMatch(Report::serving);
         listener.accept(reports);
+    }
+
+    /** Returns whether only other addresses of the same name lead to a server, as with a name's unused IPv6 address. */
+    private boolean isSpareAddress(EnsembleStatus.Member member, Endpoint address, EnsembleStatus status) {
+        return !isIdentified(member)
+                && status.members().stream()
+                        .filter(MemberMonitor::isIdentified)
+                        .map(EnsembleStatus.Member::address)
+                        .filter(Objects::nonNull)
+                        .anyMatch(other -> servers.listed(other).equals(servers.listed(address)));
+    }
+
+    private static boolean isIdentified(EnsembleStatus.Member member) {
+        return member.id() != null || member.report().text(MemberStatus.Field.STATE) != null;
     }
 
     private Report report(EnsembleStatus.Member member, Endpoint endpoint) {
@@ -87,7 +118,8 @@ final class MemberMonitor {
             text += " without gateway support"
                     + (options.allowPlainProxy() ? "" : "; using it requires --allow-plain-proxy");
         }
-        return new Report(
-                member.name(), endpoint, new InetSocketAddress(endpoint.host(), endpoint.port()), serving, plain, text);
+        // If the name followed the member behind a load balancer, each query would seem to remove a member.
+        String name = collector.isShared(endpoint) && !options.discovery() ? endpoint.toString() : member.name();
+        return new Report(name, servers.listed(endpoint), network.address(endpoint), serving, plain, text);
     }
 }
