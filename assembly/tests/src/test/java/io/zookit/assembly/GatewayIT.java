@@ -57,7 +57,11 @@ class GatewayIT {
         Keys keys = new Keys(directory.resolve("keys"));
         Path member = keys.secret("server", keys.issue("server"));
         String[] own = Keys.linesFor(keys.secret("gateway", keys.issue("gateway")));
-        List<String> toMembers = List.of("zookeeper.client.secure=true", "zookeeper." + own[0], "zookeeper." + own[1]);
+        List<String> toMembers = List.of(
+                "zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty",
+                "zookeeper.client.secure=true",
+                "zookeeper." + own[0],
+                "zookeeper." + own[1]);
         int securePort = Server.freePort();
         List<String> bothSides = Stream.concat(
                         toMembers.stream(), Stream.of(own[0], own[1], "secureClientPort=" + securePort))
@@ -160,7 +164,7 @@ class GatewayIT {
     @ParameterizedTest
     @CsvSource({
         "zookeeper.client.secur=true, Did you mean zookeeper.client.secure?",
-        "zookeeper.ssl.trustStore.location=ca.pem, need zookeeper.client.secure=true",
+        "'zookeeper.client.secure=true\nzookeeper.ssl.trustStore.location=none.pem', cfg:2 zookeeper.ssl.trustStore.location",
         "secureClientPort=many, secureClientPort=many"
     })
     void rejectsAnInvalidConfiguration(String line, String message) throws Exception {

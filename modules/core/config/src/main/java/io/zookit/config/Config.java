@@ -180,6 +180,12 @@ public final class Config {
             return this;
         }
 
+        /** Sets a key from an entry, so that messages about it name the entry's origin. */
+        public Builder set(ConfigEntry entry) {
+            entries.put(entry.key(), entry);
+            return this;
+        }
+
         /** Sets {@code dataDir}. */
         public Builder dataDir(Path directory) {
             return set("dataDir", directory.toAbsolutePath());

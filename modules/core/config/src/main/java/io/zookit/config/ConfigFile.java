@@ -63,7 +63,8 @@ final class ConfigFile {
         }
     }
 
-    private static Optional<String> text(Path file, String shown, List<Problem> problems) {
+    /** Returns the text of a file, or else adds an error that starts with {@code shown}. */
+    static Optional<String> text(Path file, String shown, List<Problem> problems) {
         try {
             return Optional.of(TextFile.read(file));
         } catch (NoSuchFileException missing) {

@@ -4,13 +4,14 @@ import static io.zookit.config.Key.prefixed;
 import static io.zookit.config.ValueForm.TEXT;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** System properties that share the server's prefix but are read by clients, start scripts or the logging system. */
 final class ForeignKeys {
     private static final String FOR_CLIENTS = "only clients read it";
     private static final String FOR_SCRIPTS = "only start scripts and the logging configuration read it";
 
-    static final List<Key> KEYS = List.of(
+    static final List<Key> CLIENT_KEYS = List.of(
             client("clientCnxnSocket", "The network implementation of the client."),
             client("client.secure", "Makes the client use TLS."),
             client("client.chroot", "The chroot path of the client."),
@@ -21,7 +22,8 @@ final class ForeignKeys {
             client("sasl.client.canonicalize.hostname", "Canonicalizes the host name in the server's principal."),
             client("sasl.clientconfig", "The JAAS section of the client."),
             client("server.principal", "The Kerberos principal of the server."),
-            client("server.realm", "The Kerberos realm of the server."),
+            client("server.realm", "The Kerberos realm of the server."));
+    private static final List<Key> SCRIPT_KEYS = List.of(
             script("log.dir"),
             script("log.file"),
             script("log.threshold"),
@@ -32,6 +34,9 @@ final class ForeignKeys {
             script("auditlog.file"),
             script("auditlog.threshold"),
             script("audit.logger"));
+
+    static final List<Key> KEYS =
+            Stream.concat(CLIENT_KEYS.stream(), SCRIPT_KEYS.stream()).toList();
 
     private ForeignKeys() {}
 

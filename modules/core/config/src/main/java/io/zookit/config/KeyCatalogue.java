@@ -63,6 +63,11 @@ public final class KeyCatalogue {
                 .toList();
     }
 
+    /** Returns the names of the keys that only clients read, without the prefix {@code zookeeper.}. */
+    public static Collection<String> clientNames() {
+        return ForeignKeys.CLIENT_KEYS.stream().map(Key::name).toList();
+    }
+
     /**
      * Returns whether a name has one of Zookit's own prefixes, under which a misspelled key is an error rather than a
      * warning.

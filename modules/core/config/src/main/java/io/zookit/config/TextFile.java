@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 
 /**
  * Reads and decodes a configuration file in any of the encodings that editors commonly use.
@@ -77,6 +78,13 @@ final class TextFile {
      */
     private static String escaped(String text) {
         return Escapes.matching(text, character -> character >= 0x80);
+    }
+
+    /** Decodes each line of a file's text that is valid UTF-8, and replaces its non-ASCII characters with escapes. */
+    static String withUtf8Lines(String text) {
+        return text.lines()
+                .map(line -> legible(line).equals(line) ? line : escaped(legible(line)))
+                .collect(Collectors.joining("\n"));
     }
 
     private static boolean begins(byte[] bytes, int... mark) {

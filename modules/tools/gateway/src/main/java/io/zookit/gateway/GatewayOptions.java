@@ -2,22 +2,11 @@ package io.zookit.gateway;
 
 import io.zookit.client.SecureSockets;
 import io.zookit.config.Config;
-import io.zookit.config.KeyCatalogue;
-import io.zookit.config.NearestName;
 import io.zookit.relay.RelayOptions;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.Endpoint;
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,10 +32,6 @@ record GatewayOptions(
         int connectionsMax,
         RelayOptions relay) {
     private static final int PORT_MAX = 65_535;
-    private static final String CLIENT_PREFIX = "zookeeper.";
-    private static final String SECURE = "zookeeper.client.secure";
-    private static final Pattern LISTENER_KEY = Pattern.compile(
-            "secureClientPort|jute.maxbuffer|client\\.(portUnification|certReload)|(ssl|metricsProvider)\\.(?!quorum).+");
 
     static CommandSpec specification() {
         CommandSpec spec = CommandSpec.create().name("zkGateway.sh");
@@ -88,21 +73,10 @@ record GatewayOptions(
     static GatewayOptions of(ParseResult parsed) {
         String servers = parsed.matchedOptionValue("--servers", "");
         require(!servers.contains("/"), "--servers takes no chroot. Put it into the clients' connect string.");
-        Map<String, String> file = parsed.hasMatchedOption("--config")
-                ? read(parsed.matchedOptionValue("--config", Path.of("")))
-                : Map.of();
-        String secure = file.getOrDefault(SECURE, "false").toLowerCase(Locale.ROOT);
-        require(secure.matches("true|false"), SECURE + ": expected true or false.");
-        boolean tls = secure.equals("true");
-        require(
-                tls || file.keySet().stream().noneMatch(key -> key.startsWith("zookeeper.ssl.")),
-                "The zookeeper.ssl keys need " + SECURE + "=true.");
-        require(
-                file.containsKey("secureClientPort")
-                        || file.containsKey("client.portUnification")
-                        || file.keySet().stream().noneMatch(key -> key.startsWith("ssl.")),
-                "The ssl keys need secureClientPort. The keys for TLS to members start with zookeeper.ssl.");
-        boolean certificate = file.containsKey("zookeeper.ssl.keyStore.location");
+        GatewayFile file = parsed.hasMatchedOption("--config")
+                ? GatewayFile.read(parsed.matchedOptionValue("--config", Path.of("")))
+                : GatewayFile.NONE;
+        boolean certificate = file.has("zookeeper.ssl.keyStore.location");
         boolean shared = parsed.hasMatchedOption("--share-certificate");
         require(certificate || !shared, "--share-certificate needs zookeeper.ssl.keyStore.location.");
         RelayOptions usual = RelayOptions.DEFAULT;
@@ -111,7 +85,7 @@ record GatewayOptions(
                 Endpoint.parseAll(servers),
                 parsed.matchedOptionValue("--address", "127.0.0.1"),
                 config(parsed, file),
-                tls ? SecureSockets.of(file) : null,
+                file.memberTls(),
                 certificate && !shared,
                 parsed.hasMatchedOption("--allow-plain-proxy"),
                 !parsed.hasMatchedOption("--no-discovery"),
@@ -119,50 +93,25 @@ record GatewayOptions(
                 new RelayOptions(silenceMillis / 4, silenceMillis, usual.retainedBytesMax()));
     }
 
-    private static Config config(ParseResult parsed, Map<String, String> file) {
+    private static Config config(ParseResult parsed, GatewayFile file) {
         // No storage is loaded, but any other choice would require a data directory.
         Config.Builder config = Config.builder()
                 .set("plugin.storage", "memory")
                 .set("transport.netty.threads", 1)
                 .set("metrics.jmx.enabled", false);
-        file.entrySet().stream()
-                .filter(entry -> !entry.getKey().startsWith(CLIENT_PREFIX))
-                .forEach(entry -> config.set(entry.getKey(), entry.getValue()));
-        if (parsed.hasMatchedOption("--port") || !file.containsKey("secureClientPort")) {
+        file.listenerEntries().forEach(config::set);
+        if (parsed.hasMatchedOption("--port") || !file.has("secureClientPort")) {
             config.set("clientPort", number(parsed, "--port", 2181, 0, PORT_MAX));
         }
         if (parsed.hasMatchedOption("--metrics-port")) {
             config.set("metricsProvider.httpPort", number(parsed, "--metrics-port", 0, 1, PORT_MAX));
         }
         if (parsed.hasMatchedOption("--metrics-port")
-                || file.keySet().stream().anyMatch(key -> key.matches("metricsProvider.https?Port"))) {
+                || file.has("metricsProvider.httpPort")
+                || file.has("metricsProvider.httpsPort")) {
             config.set("plugin.metrics", "prometheus");
         }
         return config.build();
-    }
-
-    private static Map<String, String> read(Path file) {
-        Properties properties = new Properties();
-        try {
-            properties.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
-        } catch (IOException unreadable) {
-            throw new IllegalArgumentException("Cannot read " + file + ": " + unreadable, unreadable);
-        }
-        List<String> known = new ArrayList<>(List.of(SECURE));
-        KeyCatalogue.names().stream().filter(LISTENER_KEY.asMatchPredicate()).forEach(key -> {
-            known.add(key);
-            if (key.startsWith("ssl.")) {
-                known.add(CLIENT_PREFIX + key);
-            }
-        });
-        Map<String, String> values = new TreeMap<>();
-        for (String key : properties.stringPropertyNames()) {
-            require(
-                    known.contains(key),
-                    file + ": " + key + " is not a gateway key." + NearestName.question(key, known));
-            values.put(key, properties.getProperty(key, "").strip());
-        }
-        return values;
     }
 
     private static int number(ParseResult parsed, String option, int otherwise, int min, int max) {
