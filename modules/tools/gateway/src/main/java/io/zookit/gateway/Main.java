@@ -86,6 +86,9 @@ public final class Main {
                                 .getPort())));
         plugins.startMetrics(gateway.metrics(), running);
         LoggerFactory.getLogger(Gateway.class).info("Gateway is ready on {}", bound);
+        if (System.getenv(SystemdNotifier.SOCKET_VARIABLE) != null) {
+            SystemdNotifier.notifyReady();
+        }
         monitor.run();
     }
 }
