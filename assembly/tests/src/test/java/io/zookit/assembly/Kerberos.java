@@ -77,6 +77,17 @@ final class Kerberos implements AutoCloseable {
         return file;
     }
 
+    /** Adds principals to a keytab, and creates those that do not exist yet. */
+    Path keyTable(Path file, String... names) throws Exception {
+        for (String name : names) {
+            if (server.getIdentityService().getIdentity(full(name)) == null) {
+                server.createPrincipal(full(name));
+            }
+            server.exportPrincipal(full(name), file.toFile());
+        }
+        return file;
+    }
+
     /** A login by a key table, as a line of a JAAS file. */
     String loginLine(String name) throws Exception {
         return "  %s required useKeyTab=true storeKey=true keyTab=\"%s\" principal=\"%s\";%n"

@@ -8,6 +8,7 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
+import javax.security.auth.kerberos.KeyTab;
 import javax.security.auth.login.CredentialNotFoundException;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
@@ -19,6 +20,8 @@ import org.slf4j.LoggerFactory;
  * this class logs in again. Renewal therefore needs no background thread or external program. Thread-safe.
  */
 final class KerberosLogin {
+    static final String WILDCARD = "*";
+
     private static final Logger LOG = LoggerFactory.getLogger(KerberosLogin.class);
 
     /** Percentage of its lifetime after which a ticket is renewed. */
@@ -46,10 +49,15 @@ final class KerberosLogin {
      *     include an {@link java.io.IOException} if the KDC was unreachable
      */
     static KerberosLogin open(LoginSection section, ServerClock clock, long leastPauseMillis) throws LoginException {
-        return new KerberosLogin(section, clock, leastPauseMillis, login(section));
+        return new KerberosLogin(section, clock, leastPauseMillis, login(section, false));
     }
 
-    private static Subject login(LoginSection section) throws LoginException {
+    /** Like {@link #open}, for a login that only accepts peers, and may have the principal {@code *}. */
+    static KerberosLogin openForAccepting(LoginSection section, ServerClock clock) throws LoginException {
+        return new KerberosLogin(section, clock, Long.MAX_VALUE, login(section, true));
+    }
+
+    private static Subject login(LoginSection section, boolean wildcardAllowed) throws LoginException {
         try {
             LoginContext context = new LoginContext(
                     section.name(),
@@ -61,7 +69,14 @@ final class KerberosLogin {
                     },
                     section.modules());
             context.login();
-            if (context.getSubject().getPrincipals(KerberosPrincipal.class).isEmpty()) {
+            for (KeyTab keys : context.getSubject().getPrivateCredentials(KeyTab.class)) {
+                // The login module reads a keytab only if it needs the key of one principal.
+                if (!keys.isBound() && !keys.exists()) {
+                    throw new LoginException("its keytab cannot be read");
+                }
+            }
+            if (context.getSubject().getPrincipals(KerberosPrincipal.class).isEmpty()
+                    && !(wildcardAllowed && hasWildcard(context.getSubject()))) {
                 throw new LoginException("the login has no Kerberos principal");
             }
             return context.getSubject();
@@ -82,9 +97,21 @@ final class KerberosLogin {
         return failure;
     }
 
-    /** Returns the principal, such as {@code zookeeper/zk1.example.org@EXAMPLE.ORG}. */
+    /** Returns the principal, such as {@code zookeeper/zk1.example.org@EXAMPLE.ORG}, or else {@link #WILDCARD}. */
     synchronized String principal() {
-        return subject.getPrincipals(KerberosPrincipal.class).iterator().next().getName();
+        return subject.getPrincipals(KerberosPrincipal.class).stream()
+                .map(KerberosPrincipal::getName)
+                .findFirst()
+                .orElse(WILDCARD);
+    }
+
+    /** Returns whether a login module has the principal {@code *}, which stands for all principals of its keytab. */
+    synchronized boolean hasWildcard() {
+        return hasWildcard(subject);
+    }
+
+    private static boolean hasWildcard(Subject subject) {
+        return subject.getPrivateCredentials(KeyTab.class).stream().anyMatch(keys -> !keys.isBound());
     }
 
     /** Returns the subject, first renewing its ticket if that is due. If renewal fails, the old ticket is kept. */
@@ -93,7 +120,7 @@ final class KerberosLogin {
         if (isOld() && now - triedMillis >= leastPauseMillis) {
             triedMillis = now;
             try {
-                subject = login(section);
+                subject = login(section, false);
                 LOG.info("Obtained a new Kerberos ticket for {}", principal());
             } catch (LoginException refused) {
                 LOG.warn("Cannot obtain a new Kerberos ticket; using the old ticket: {}", refused.getMessage());

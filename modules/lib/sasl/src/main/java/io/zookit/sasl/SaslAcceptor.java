@@ -53,10 +53,35 @@ public final class SaslAcceptor {
     public static SaslAcceptor open(
             LoginSection section, Map<String, String> more, String protocol, String serverName, ServerClock clock)
             throws LoginException {
+        return open(section, more, protocol, serverName, clock, false);
+    }
+
+    /**
+     * Like {@link #open}, but the section may have {@code principal="*"}. The acceptor then accepts a ticket for any
+     * principal of the keytab that has its service name, so that several servers can share a principal besides their
+     * own. The service name is {@code protocol}, unless another login module of the section names a principal.
+     */
+    public static SaslAcceptor openAllowingWildcard(
+            LoginSection section, Map<String, String> more, String protocol, String serverName, ServerClock clock)
+            throws LoginException {
+        return open(section, more, protocol, serverName, clock, true);
+    }
+
+    private static SaslAcceptor open(
+            LoginSection section,
+            Map<String, String> more,
+            String protocol,
+            String serverName,
+            ServerClock clock,
+            boolean wildcardAllowed)
+            throws LoginException {
         Map<String, String> users = new TreeMap<>(section.users());
         users.putAll(more);
-        KerberosLogin login = section.isKerberos() ? KerberosLogin.open(section, clock, Long.MAX_VALUE) : null;
-        if (login != null && !login.principal().matches("[^/@]+/[^/@]+@.+")) {
+        KerberosLogin login = section.isKerberos() ? KerberosLogin.openForAccepting(section, clock) : null;
+        if (login != null && login.hasWildcard() && !wildcardAllowed) {
+            throw new LoginException(section + " must name the server's own principal instead of *");
+        }
+        if (login != null && !login.principal().matches("\\*|[^/@]+/[^/@]+@.+")) {
             throw new LoginException("the principal of " + section + " is " + login.principal()
                     + ", and a server needs one such as zookeeper/zk1.example.org@EXAMPLE.ORG");
         }
@@ -80,7 +105,9 @@ public final class SaslAcceptor {
             return "no clients, because fips-mode=true disables DIGEST-MD5 and there is no Kerberos login";
         }
         String byName = users.isEmpty() && login != null ? "" : users.size() + " users by DIGEST-MD5";
-        String byTicket = login == null ? "" : "Kerberos clients of " + login.principal();
+        String byTicket = login == null
+                ? ""
+                : "Kerberos clients of " + (login.hasWildcard() ? service(login) + "/*" : login.principal());
         return byName + (byName.isEmpty() || byTicket.isEmpty() ? "" : ", ") + byTicket;
     }
 
@@ -101,17 +128,24 @@ public final class SaslAcceptor {
         if (kerberos == null || (first.length == 0 && !users.isEmpty())) {
             return new SaslExchange(server(DIGEST, protocol, serverName, answers), answers, null);
         }
-        String[] principal = kerberos.principal().split("[/@]", -1);
+        // Without a host, the JDK accepts any principal for which it has a key, and then checks the service name.
+        String host = kerberos.hasWildcard() ? null : kerberos.principal().split("[/@]", -1)[1];
         Subject subject = kerberos.subject();
         try {
-            PrivilegedExceptionAction<SaslServer> make = () -> server(KERBEROS, principal[0], principal[1], answers);
+            PrivilegedExceptionAction<SaslServer> make = () -> server(KERBEROS, service(kerberos), host, answers);
             return new SaslExchange(Subject.doAs(subject, make), answers, subject);
         } catch (PrivilegedActionException failure) {
             throw new SaslException("cannot initialize GSSAPI", failure.getException());
         }
     }
 
-    private static SaslServer server(String mechanism, String protocol, String name, ServerCallbackHandler answers)
+    private String service(KerberosLogin kerberos) {
+        String principal = kerberos.principal();
+        return principal.equals(KerberosLogin.WILDCARD) ? protocol : principal.substring(0, principal.indexOf('/'));
+    }
+
+    private static SaslServer server(
+            String mechanism, String protocol, @Nullable String name, ServerCallbackHandler answers)
             throws SaslException {
         SaslServer server = Sasl.createSaslServer(mechanism, protocol, name, null, answers);
         if (server == null) {

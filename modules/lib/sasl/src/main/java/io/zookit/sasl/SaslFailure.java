@@ -47,6 +47,9 @@ public final class SaslFailure {
             return "the Kerberos ticket matches no key of this server: the ticket is from another realm, or the"
                     + " keytab is outdated";
         }
+        if (all.contains("targ name protocol error")) {
+            return "the Kerberos ticket is for another service than this server's";
+        }
         if (all.contains("mismatched response")) {
             return "there is no such user, or the password is wrong";
         }

@@ -205,6 +205,33 @@ class SaslTest {
         }
     }
 
+    @Test
+    void theWildcardPrincipalNeedsAKeytabAndIsOnlyForAcceptorsThatAllowIt() throws Exception {
+        Path keytab = directory.resolve("server.keytab");
+        Path file = Files.writeString(directory.resolve("wildcard.conf"), """
+                Server {
+                  com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true
+                  isInitiator=false keyTab="%s" principal="*";
+                };
+                """.formatted(keytab));
+        LoginSection section = LoginSection.read("Server", file.toString()).orElseThrow();
+        ServerClock clock = ServerClock.system();
+        LoginException missing = assertThrows(
+                LoginException.class,
+                () -> SaslAcceptor.openAllowingWildcard(section, Map.of(), "zk", "server", clock));
+        assertTrue(missing.getMessage().contains("its keytab cannot be read"), missing.getMessage());
+
+        // The header of a keytab without entries.
+        Files.write(keytab, new byte[] {5, 2});
+        assertEquals(
+                "Kerberos clients of zk/*",
+                SaslAcceptor.openAllowingWildcard(section, Map.of(), "zk", "server", clock)
+                        .text());
+        LoginException refused = assertThrows(LoginException.class, () -> acceptor(section));
+        assertTrue(refused.getMessage().contains("own principal instead of *"), refused.getMessage());
+        assertThrows(LoginException.class, () -> SaslInitiator.open(section, "zk", "server", clock, 0));
+    }
+
     private void assertRefused(String reason, String section) throws Exception {
         LoginSection read = section(section, "x");
         LoginException refused = assertThrows(

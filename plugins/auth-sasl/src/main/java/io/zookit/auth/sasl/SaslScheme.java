@@ -69,7 +69,7 @@ final class SaslScheme implements AuthScheme, Lifecycle {
             Map<String, String> more = settings.superPassword().isEmpty()
                     ? Map.of()
                     : Map.of(Identities.SUPERUSER, settings.superPassword());
-            SaslAcceptor opened = SaslAcceptor.open(section.get(), more, PROTOCOL, SERVER_NAME, clock);
+            SaslAcceptor opened = SaslAcceptor.openAllowingWildcard(section.get(), more, PROTOCOL, SERVER_NAME, clock);
             if (settings.fipsMode()) {
                 opened = opened.inFipsMode();
             }
