@@ -50,6 +50,21 @@ server_lives() {
   fi
 }
 
+# Exits if Apache ZooKeeper is writing this server's log. It takes no lock, and leaves no pid file if a service manager runs it in the foreground.
+# The server would write to its directory before it found the port in use.
+refuse_running_zookeeper() {
+  local logs="${ZOO_DATALOGDIR:-$ZOO_DATADIR}/version-2" descriptor process
+  [ -d "$logs" ] && client_port_answers || return 0
+  for descriptor in $(find /proc/[0-9]*/fd -lname '*/version-2/log.*' 2> /dev/null); do
+    process="${descriptor%/fd/*}"
+    if [ "$(dirname "$(readlink "$descriptor")")" -ef "$logs" ] && ! grep -qa 'io\.zookit\.' "$process/cmdline"; then
+      [ "$verb" = start-foreground ] || echo "FAILED TO START"
+      echo "Process ${process#/proc/} has a log in $logs open, and port $port is in use. Stop that server first." >&2
+      exit 1
+    fi
+  done
+}
+
 # The file of a daemon's standard output, and the directories for it and the pid file. Only a start creates anything.
 prepare_directories() {
   if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
@@ -319,6 +334,7 @@ start() {
     echo "already running as process $(cat "$ZOOPIDFILE")."
     exit 1
   fi
+  refuse_running_zookeeper
   build_java_command
   local output="$ZOO_LOG_DIR/${ZOO_LOG_FILE%.log}.out" pid port_taken=no
   client_port_answers && port_taken=yes
@@ -544,6 +560,7 @@ case "$verb" in
     echo "Using config: $ZOOCFG" >&2
     build_jmx_flags
     prepare_directories
+    refuse_running_zookeeper
     build_java_command
     if [ -n "${ZOO_NOEXEC:-}" ]; then
       "${java_command[@]}" "$ZOOCFG"

@@ -59,6 +59,10 @@ class ExistingJobsIT {
         String file = directory.resolve("zoo.cfg").toString();
         try (ApacheServer apache = ApacheServer.start(directory)) {
             create(apache.connectString(), "/before");
+            for (String verb : List.of("start", "start-foreground")) {
+                ToolRun.of(directory, Map.of(), List.of(distribution.script().toString(), verb, file))
+                        .expect(1, "Process " + apache.process().pid() + " has a log in");
+            }
             Files.writeString(
                     data.resolve("zookeeper_server.pid"),
                     Long.toString(apache.process().pid()));
