@@ -21,6 +21,8 @@ final class MigrationNotes {
         found.administration();
         found.tls();
         found.sessions();
+        found.failover();
+        found.limits();
         found.files();
         return found.notes;
     }
@@ -71,8 +73,19 @@ final class MigrationNotes {
             add(
                     "a SASL client cannot choose another authorization id, and a Kerberos principal keeps its realm if it maps to super or matches no security.auth_to_local rule. Check your sasl ACLs");
         }
-        if (config.entries().stream().noneMatch(entry -> entry.key().startsWith("limits."))) {
-            add("data and watches are refused before the heap is full; see docs/reference/limits.md");
+    }
+
+    private void failover() {
+        if (config.mode() == Mode.QUORUM && !has("consensus.zab.heartbeatTimeout")) {
+            add(
+                    "the followers replace a silent leader long before syncLimit. If garbage collection pauses or round trips can last half a second, set consensus.zab.heartbeatTimeout");
+        }
+    }
+
+    private void limits() {
+        if (!has("limits.dataBytes")) {
+            add(
+                    "data and watches are refused before the heap is full, and writes before the disk is; see docs/reference/limits.md");
         }
     }
 
@@ -80,6 +93,9 @@ final class MigrationNotes {
         if (!has("plugin.storage")) {
             add(
                     "the data is stored in mapdb-1. To keep using version-2 and the jobs that read it, set plugin.storage=files");
+        } else if (config.text("plugin.storage").orElse("").equals(StoredFile.APACHE_STORAGE)) {
+            add(
+                    "version-2 records where the log ends. A job that restores files must delete value.durablePosition and value.committed there");
         }
         if (config.autopurgePurgeIntervalHours() > 0 && !has("history.retentionHours") && !has("history.maxBytes")) {
             add("purging keeps a history, which takes more disk space. If a disk quota applies, set history.maxBytes");

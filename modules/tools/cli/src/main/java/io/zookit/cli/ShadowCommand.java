@@ -12,8 +12,6 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.HeapLayout;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -107,12 +105,8 @@ final class ShadowCommand {
             ShadowRecord record = ShadowRecord.read(shadow.dataDir());
             ShadowReport report = new ShadowReport(
                     record, Surroundings.ofMachine("tool").clock().wallMillis());
-            Config config = shadow;
-            if (Files.exists(directory().production())) {
-                config = Config.parse(
-                        "production.cfg",
-                        Files.readString(directory().production(), StandardCharsets.ISO_8859_1),
-                        main().properties());
+            Config config = directory().readProduction().orElse(shadow);
+            if (config != shadow) {
                 report.addConfiguration(
                         config,
                         StartupCheck.ofConfiguration(config, main().pluginSource())

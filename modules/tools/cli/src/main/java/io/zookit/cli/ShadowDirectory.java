@@ -5,7 +5,9 @@ import io.zookit.config.Ensemble;
 import io.zookit.model.Escapes;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.wire.Endpoint;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -15,7 +17,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -37,9 +41,27 @@ record ShadowDirectory(Path path) {
         return path.resolve("zoo.cfg");
     }
 
-    /** Returns the copy of the ensemble's configuration, which exists only if the source was a file. */
-    Path production() {
+    private Path productionKeys() {
         return path.resolve("production.cfg");
+    }
+
+    private Path productionProperties() {
+        return path.resolve("production.properties");
+    }
+
+    /** Reads the copy of a member's configuration and system properties, which exists only if the source was a file. */
+    Optional<Config> readProduction() throws IOException {
+        if (Files.notExists(productionKeys())) {
+            return Optional.empty();
+        }
+        Properties stored = new Properties();
+        if (Files.exists(productionProperties())) {
+            stored.load(new ByteArrayInputStream(Files.readAllBytes(productionProperties())));
+        }
+        Map<String, String> properties = new LinkedHashMap<>();
+        stored.stringPropertyNames().forEach(name -> properties.put(name, stored.getProperty(name)));
+        return Optional.of(Config.parse(
+                "production.cfg", Files.readString(productionKeys(), StandardCharsets.ISO_8859_1), properties));
     }
 
     /** Reads the shadow's configuration, and refuses that of any other server. */
@@ -100,9 +122,14 @@ record ShadowDirectory(Path path) {
             // The report is about the members, so only their corrected addresses apply.
             Map<String, String> members = new LinkedHashMap<>(source.entries());
             members.replaceAll((key, value) -> key.startsWith("server.") ? overrides.getOrDefault(key, value) : value);
-            Files.writeString(production(), text(members));
+            Map<String, String> properties = new LinkedHashMap<>();
+            source.propertyNames().forEach((key, name) -> properties.put(name, members.getOrDefault(key, "")));
+            members.keySet().removeAll(source.propertyNames().keySet());
+            Files.writeString(productionKeys(), text(members));
+            Files.writeString(productionProperties(), text(properties));
         } else {
-            Files.deleteIfExists(production());
+            Files.deleteIfExists(productionKeys());
+            Files.deleteIfExists(productionProperties());
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Assesses whether an ensemble can migrate, from its shadow's record and data and from its configuration. */
 final class ShadowReport {
@@ -24,6 +25,10 @@ final class ShadowReport {
     private static final int GROWTH = 2;
 
     private static final long HEAP_STEP_BYTES = 256L << 20;
+
+    /** A server starts despite a warning about one of these keys, but then refuses clients, or loses availability or data. */
+    private static final Pattern BLOCKING_KEYS = Pattern.compile(
+            "enforce\\.auth\\.enabled|sessionRequireClientSASLAuth|authProvider\\..*|oraclePath|emulate353TTLNodes");
 
     enum Verdict {
         READY("the shadow has found no obstacle to a migration"),
@@ -42,6 +47,7 @@ final class ShadowReport {
     private final List<String> summary = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> missing = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> unverified = new ArrayList<>(List.of(
             "reads, watches and the memory that they need: no client request reaches a shadow",
@@ -93,14 +99,24 @@ final class ShadowReport {
                 .filter(value -> value.startsWith("/") && !new File(value).canRead())
                 .toList();
         for (Problem finding : findings) {
-            if (!finding.isError()) {
+            if (finding.severity() == Problem.Severity.NOTE) {
                 notes.add(finding.message());
+            } else if (!finding.isError()) {
+                (blocksMigration(production, finding) ? problems : warnings).add(finding.message());
             } else if (absent.stream().anyMatch(finding.message()::contains)) {
                 missing.add(finding.message() + " Run zkTool.sh check-config on a member.");
             } else {
                 problems.add(finding.message());
             }
         }
+    }
+
+    private static boolean blocksMigration(Config production, Problem warning) {
+        return production.entries().stream()
+                .filter(entry -> BLOCKING_KEYS.matcher(entry.key()).matches())
+                .filter(entry ->
+                        !entry.value().isEmpty() && !production.meaning(entry).equalsIgnoreCase("false"))
+                .anyMatch(entry -> warning.message().startsWith(entry.shown() + ":"));
     }
 
     /** Adds the sizes, and compares the data with the configuration and the ACL schemes that a migrated member would have. */
@@ -181,6 +197,7 @@ final class ShadowReport {
         fields.putAll(figures);
         fields.put("problems", problems);
         fields.put("missingEvidence", missing);
+        fields.put("warnings", warnings);
         fields.put("notes", notes);
         fields.put("notVerified", unverified);
         return fields;
@@ -190,6 +207,7 @@ final class ShadowReport {
         summary.forEach(line -> out.println(Escapes.controls(line)));
         print(out, "Problems", problems);
         print(out, "Missing evidence", missing);
+        print(out, "Warnings", warnings);
         print(out, "Notes", notes);
         print(out, "A shadow cannot verify", unverified);
         out.println();

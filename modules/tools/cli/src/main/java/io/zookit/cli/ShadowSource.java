@@ -2,8 +2,10 @@ package io.zookit.cli;
 
 import io.zookit.client.SecureSockets;
 import io.zookit.config.Config;
+import io.zookit.config.ConfigEntry;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
+import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.model.Escapes;
 import io.zookit.status.EnsembleConfig;
@@ -36,9 +38,10 @@ import java.util.regex.Matcher;
  * The configuration of the ensemble that a shadow observes. Reading it opens no session.
  *
  * @param entries the keys and their values
- * @param complete whether they come from a {@code zoo.cfg}; a running server reveals only a few
+ * @param propertyNames the name of the system property for each key that was set as one
+ * @param complete whether the keys come from a {@code zoo.cfg}; a running server reveals only a few
  */
-record ShadowSource(Map<String, String> entries, boolean complete) {
+record ShadowSource(Map<String, String> entries, Map<String, String> propertyNames, boolean complete) {
     private static final int TIMEOUT_MILLIS = 10_000;
     /** Above the id of every member, so that the member keeps the connection and does not count the notification. */
     private static final long INQUIRER_ID = Long.MAX_VALUE - 1;
@@ -97,7 +100,13 @@ record ShadowSource(Map<String, String> entries, boolean complete) {
                 .findFirst()
                 .orElse(Collections.min(config.ensemble().members().keySet())));
         entries.put("config.serverId", Long.toString(id));
-        return new ShadowSource(entries, true);
+        Map<String, String> propertyNames = new LinkedHashMap<>();
+        for (ConfigEntry entry : config.entries()) {
+            if (entry.origin() instanceof Origin.SystemProperty property) {
+                propertyNames.put(entry.key(), property.name());
+            }
+        }
+        return new ShadowSource(entries, propertyNames, true);
     }
 
     private static ShadowSource ofResponse(String text, Endpoint server, Map<String, String> properties) {
@@ -123,7 +132,7 @@ record ShadowSource(Map<String, String> entries, boolean complete) {
         }
         Map<String, String> entries = entries(Config.parse(server.toString(), String.join("\n", lines), properties));
         replaceWildcards(entries, server.bracketedHost());
-        return new ShadowSource(entries, false);
+        return new ShadowSource(entries, Map.of(), false);
     }
 
     private static Map<String, String> entries(Config config) {

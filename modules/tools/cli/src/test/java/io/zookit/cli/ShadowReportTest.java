@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShadowReportTest {
     private static final String MEMBERS =
@@ -78,17 +81,54 @@ class ShadowReportTest {
         assertEquals(
                 List.of(),
                 MigrationNotes.of(Config.of(
-                        Map.of("admin.enableServer", "false", "plugin.storage", "files", "limits.dataBytes", "0"))));
+                        Map.of("admin.enableServer", "false", "plugin.storage", "mapdb", "limits.dataBytes", "0"))));
+        String inPlace = MigrationNotes.of(Config.parse("zoo.cfg", MEMBERS + "plugin.storage=files", Map.of()))
+                .toString();
+        assertTrue(inPlace.contains("heartbeatTimeout") && inPlace.contains("value.durablePosition"), inPlace);
+    }
+
+    @Test
+    void systemPropertiesOfTheMemberAreReportedAsSuch() throws IOException {
+        Config member =
+                production(MEMBERS, Map.of("jute.maxbuffer", "5000000", "zookeeper.limits.heapBytes", "1073741824"));
+        assertEquals(5_000_000, member.juteMaxBufferBytes());
+        assertFalse(member.problems().toString().contains("jute.maxbuffer"), member.problems()::toString);
+        assertTrue(MigrationNotes.of(member).toString().contains("before the heap is full"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sessionRequireClientSASLAuth=yes, NOT_READY, problems",
+        "oraclePath=/oracle, NOT_READY, problems",
+        "emulate353TTLNodes=true, NOT_READY, problems",
+        "forceSync=no, READY, warnings"
+    })
+    void warningIsAProblemIfTheMigrationWouldCauseAnOutage(String line, Verdict verdict, String field)
+            throws IOException {
+        Config member = production(MEMBERS + line, Map.of());
+        ShadowReport report = new ShadowReport(ShadowRecord.read(directory).plus(1, 5, 0, false), 1);
+        report.addConfiguration(member, member.problems());
+        report.addConfiguration(member, member.unusedKeys(Set.of()));
+        assertEquals(verdict, report.verdict(), report.fields()::toString);
+        assertTrue(String.valueOf(report.fields().get(field)).contains(line), report.fields()::toString);
+    }
+
+    private Config production(String member, Map<String, String> properties) throws IOException {
+        return create("shadow", member, properties).readProduction().orElseThrow();
     }
 
     private Config create(String name, String member) throws IOException {
+        return create(name, member, Map.of()).read(Map.of());
+    }
+
+    private ShadowDirectory create(String name, String member, Map<String, String> properties) throws IOException {
         ShadowDirectory shadow = new ShadowDirectory(directory.resolve(name));
         shadow.create(
                 ShadowSource.read(
-                        Files.writeString(directory.resolve("zoo.cfg"), member).toString(), Map.of()),
+                        Files.writeString(directory.resolve("zoo.cfg"), member).toString(), properties),
                 1,
                 2,
                 Map.of());
-        return shadow.read(Map.of());
+        return shadow;
     }
 }
