@@ -2,8 +2,7 @@ package io.zookit.integrity;
 
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
-import java.io.IOException;
-import java.util.regex.Pattern;
+import io.zookit.spi.storage.UnreadableStorageException;
 
 /**
  * A finding of the {@link IntegrityCheck}.
@@ -11,9 +10,6 @@ import java.util.regex.Pattern;
  * @param description names the file or value, and the problem
  */
 public record Damage(Cost cost, String description) {
-    private static final Pattern FAILED_CHANGE =
-            Pattern.compile("cannot (create|write|force|truncate|complete|rename|delete) ");
-
     /** What the damage costs, in ascending order. */
     public enum Cost {
         /** Other files hold the same information. */
@@ -26,18 +22,7 @@ public record Damage(Cost cost, String description) {
 
     /** Returns whether a failure shows damage, including a bad sector, rather than an error in the configuration. */
     public static boolean isShownBy(StorageException failure) {
-        // A failed write or fsync shows nothing about the stored data, and may hit all members at once.
-        if (FAILED_CHANGE.matcher(String.valueOf(failure.getMessage())).lookingAt()) {
-            return false;
-        }
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            // Java exposes EIO only as text.
-            if (cause instanceof IOException
-                    && String.valueOf(cause.getMessage()).contains("Input/output error")) {
-                return true;
-            }
-        }
-        return failure instanceof CorruptStorageException;
+        return failure instanceof CorruptStorageException || failure instanceof UnreadableStorageException;
     }
 
     /** Returns the damage that a failure shows, or rethrows the failure if it shows none. */

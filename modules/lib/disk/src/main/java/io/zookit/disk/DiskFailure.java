@@ -1,6 +1,7 @@
 package io.zookit.disk;
 
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -15,7 +16,20 @@ public final class DiskFailure {
      * @param attempt the operation, as a verb that completes the message "cannot (verb) (file)"
      */
     public static StorageException of(String attempt, Path file, IOException cause) {
-        return new StorageException("cannot " + attempt + " " + file + ": " + reason(cause), cause);
+        return new StorageException(message(attempt, file, cause), cause);
+    }
+
+    /** Like {@link #of}, for an operation that only reads. An error of the device is an {@link UnreadableStorageException}. */
+    public static StorageException ofRead(String attempt, Path file, IOException cause) {
+        // Java exposes an errno only as text: these are the texts of EIO in glibc and in musl.
+        String text = String.valueOf(cause.getMessage());
+        return text.contains("Input/output error") || text.contains("I/O error")
+                ? new UnreadableStorageException(message(attempt, file, cause), cause)
+                : of(attempt, file, cause);
+    }
+
+    private static String message(String attempt, Path file, IOException cause) {
+        return "cannot " + attempt + " " + file + ": " + reason(cause);
     }
 
     private static String reason(IOException cause) {

@@ -68,7 +68,7 @@ public final class DiskInventory implements StorageInventory {
         } catch (NoSuchFileException purged) {
             return 0;
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 }

@@ -81,7 +81,7 @@ public final class LogPlace {
         } catch (NoSuchFileException absent) {
             throw misconfigured();
         } catch (IOException e) {
-            throw DiskFailure.of("list", log, e);
+            throw DiskFailure.ofRead("list", log, e);
         }
     }
 

@@ -62,7 +62,7 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
                     && log.subList(0, index).stream()
                             .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
         } catch (IOException e) {
-            throw DiskFailure.of("list", directory, e);
+            throw DiskFailure.ofRead("list", directory, e);
         }
     }
 

@@ -168,7 +168,7 @@ public final class RetiredLog {
                     .sorted(Comparator.comparingLong(Retired::firstZxid))
                     .toList();
         } catch (IOException e) {
-            throw DiskFailure.of("list", directory, e);
+            throw DiskFailure.ofRead("list", directory, e);
         }
     }
 

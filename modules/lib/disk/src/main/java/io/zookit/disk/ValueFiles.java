@@ -60,7 +60,7 @@ public final class ValueFiles implements ValueStore {
         } catch (NoSuchFileException neverWritten) {
             return null;
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
         if (isSecret(name)) {
             protect(path);

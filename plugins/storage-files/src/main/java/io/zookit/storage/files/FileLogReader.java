@@ -128,7 +128,7 @@ final class FileLogReader implements LogReader {
             }
             return openFirst();
         } catch (IOException e) {
-            throw DiskFailure.of("read", next.path(), e);
+            throw DiskFailure.ofRead("read", next.path(), e);
         }
     }
 

@@ -56,7 +56,7 @@ final class FileNames {
                 }
             }
         } catch (IOException e) {
-            throw DiskFailure.of("list", directory, e);
+            throw DiskFailure.ofRead("list", directory, e);
         }
         files.sort(Comparator.comparingLong(Numbered::zxid).thenComparing(Numbered::packing));
         return files;

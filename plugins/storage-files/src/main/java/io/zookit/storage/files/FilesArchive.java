@@ -51,7 +51,7 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
             } catch (NoSuchFileException purged) {
                 // The file was deleted after the directory was listed.
             } catch (IOException e) {
-                throw DiskFailure.of("read", path, e);
+                throw DiskFailure.ofRead("read", path, e);
             }
         }
         return retired().segments(segments);
@@ -69,7 +69,7 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
         } catch (NoSuchFileException purged) {
             return Optional.empty();
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 
@@ -103,7 +103,7 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
                 length = length < 0 ? file.length() : length;
                 return length;
             } catch (IOException e) {
-                throw DiskFailure.of("read", path, e);
+                throw DiskFailure.ofRead("read", path, e);
             }
         }
 

@@ -105,7 +105,7 @@ final class LogCursor {
         try {
             return LargeEntryCheck.isSound(file, offset, length, checksum);
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 
@@ -137,7 +137,7 @@ final class LogCursor {
         try {
             file.read(window, offset);
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
         // If the file was truncated concurrently, the rest of the buffer stays zero, which marks the end of the
         // entries.

@@ -51,7 +51,7 @@ record LogEnd(long firstStray) {
             }
             return new LogEnd(search.firstStray);
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 
@@ -72,7 +72,7 @@ record LogEnd(long firstStray) {
             cursor.seek(entry);
             return true;
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 

@@ -59,7 +59,7 @@ final class LogGaps {
             } catch (NoSuchFileException | CorruptStorageException purgedOrDamaged) {
                 return from;
             } catch (IOException e) {
-                throw DiskFailure.of("read", files.get(i).path(), e);
+                throw DiskFailure.ofRead("read", files.get(i).path(), e);
             }
             if (span.first == 0) {
                 continue;

@@ -73,7 +73,7 @@ final class LogRecovery {
                     }
                 }
             } catch (IOException e) {
-                throw DiskFailure.of("read", path, e);
+                throw DiskFailure.ofRead("read", path, e);
             }
         }
         return new Found(List.copyOf(files), lastZxid);

@@ -56,7 +56,7 @@ final class SnapshotFileReader {
             String place = in == null ? "its beginning" : "offset " + in.offset();
             throw new CorruptStorageException(path + " is damaged at " + place + ": " + e.getMessage(), e);
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 

@@ -75,7 +75,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         try {
             return disk.writtenMillis(path);
         } catch (IOException e) {
-            throw DiskFailure.of("read", path, e);
+            throw DiskFailure.ofRead("read", path, e);
         }
     }
 
@@ -135,7 +135,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         } catch (SnapshotFormatException | EOFException | ZipException corrupt) {
             return false;
         } catch (IOException e) {
-            throw DiskFailure.of("read", directory.resolve(name), e);
+            throw DiskFailure.ofRead("read", directory.resolve(name), e);
         }
     }
 

@@ -38,7 +38,7 @@ final class DiskVolume extends Volume {
         try {
             return new DiskVolume(path, disk.open(path, access));
         } catch (IOException e) {
-            throw DiskFailure.of("open", path, e);
+            throw DiskFailure.ofRead("open", path, e);
         }
     }
 
@@ -145,7 +145,7 @@ final class DiskVolume extends Volume {
         try {
             count = file.read(buffer, offset);
         } catch (IOException e) {
-            throw DiskFailure.of("read " + length + " bytes at offset " + offset + " of", path, e);
+            throw DiskFailure.ofRead("read " + length + " bytes at offset " + offset + " of", path, e);
         }
         if (count < length) {
             throw new CorruptStorageException(path + " ends at offset " + (offset + count) + ", expected more", null);
@@ -187,7 +187,7 @@ final class DiskVolume extends Volume {
         try {
             return file.length();
         } catch (IOException e) {
-            throw DiskFailure.of("get the length of", path, e);
+            throw DiskFailure.ofRead("get the length of", path, e);
         }
     }
 

@@ -43,7 +43,7 @@ final class FileNames {
                 }
             }
         } catch (IOException e) {
-            throw DiskFailure.of("list", directory, e);
+            throw DiskFailure.ofRead("list", directory, e);
         }
         Collections.sort(zxids);
         return zxids;

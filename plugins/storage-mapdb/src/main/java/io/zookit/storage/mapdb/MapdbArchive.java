@@ -49,7 +49,7 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
             } catch (NoSuchFileException purged) {
                 // The file was deleted after the directory was listed.
             } catch (IOException e) {
-                throw DiskFailure.of("read", path(zxid), e);
+                throw DiskFailure.ofRead("read", path(zxid), e);
             }
         }
         return retired().segments(segments);

@@ -52,7 +52,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         try {
             return zxids().contains(zxid) ? disk.writtenMillis(path(zxid)) : -1;
         } catch (IOException e) {
-            throw DiskFailure.of("read", path(zxid), e);
+            throw DiskFailure.ofRead("read", path(zxid), e);
         }
     }
 
