@@ -19,6 +19,8 @@ module io.zookit.kernel {
     uses io.zookit.spi.transport.TransportProvider;
 
     exports io.zookit.kernel;
+    exports io.zookit.kernel.files to
+            io.zookit.server;
     exports io.zookit.kernel.stall to
             io.zookit.server;
 }

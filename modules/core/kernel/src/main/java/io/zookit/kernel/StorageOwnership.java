@@ -1,14 +1,13 @@
 package io.zookit.kernel;
 
 import io.zookit.config.Config;
+import io.zookit.kernel.files.Directories;
 import io.zookit.kernel.settings.Selection;
 import io.zookit.spi.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,17 +88,9 @@ public final class StorageOwnership {
             entries.put(PATHS + name, String.join(SEPARATOR, before.topLevelNames(storage.paths())));
         }
         if (!entries.equals(before.entries)) {
-            Path unfinished = config.dataDir().resolve(FILE + ".tmp");
-            Files.deleteIfExists(unfinished);
-            Files.write(
-                    unfinished,
-                    entries.entrySet().stream()
-                            .map(entry -> entry.getKey() + "=" + entry.getValue())
-                            .toList(),
-                    StandardOpenOption.CREATE_NEW,
-                    StandardOpenOption.SYNC);
-            Files.move(unfinished, before.file, StandardCopyOption.ATOMIC_MOVE);
-            Directories.force(config.dataDir());
+            StringBuilder text = new StringBuilder();
+            entries.forEach((key, value) -> text.append(key + "=" + value + "\n"));
+            Directories.replaceFile(config.dataDir(), FILE, text.toString());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zookit.kernel;
 
 import io.zookit.config.Config;
+import io.zookit.kernel.files.Directories;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.kernel.settings.Selection;
 import io.zookit.spi.PluginContext;

@@ -4,7 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
-import io.zookit.spi.storage.DirectorySync;
+import io.zookit.kernel.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class StorageFolders {
             try {
                 if (Files.notExists(folder)) {
                     Files.createDirectory(folder);
-                    DirectorySync.force(folder.resolve(".."), unsupported -> {});
+                    Directories.force(folder.resolve(".."));
                     LOG.warn("The directory {} was deleted; created it again", folder);
                 }
             } catch (IOException failure) {

@@ -5,6 +5,7 @@ import io.zookit.integrity.StorageSite;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
+import io.zookit.kernel.files.Directories;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
@@ -135,7 +136,7 @@ public final class DirectorySite implements StorageSite {
             if (journal.isPresent() || aside.exist()) {
                 // A killed process may not have synced its last step. A journal that reappeared would lower the
                 // accepted epoch.
-                SetAsideDirectories.force(config.dataDir());
+                Directories.force(config.dataDir());
             }
             if (journal.isPresent()) {
                 var unused = move(journal.get());

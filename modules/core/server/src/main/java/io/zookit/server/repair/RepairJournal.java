@@ -1,11 +1,10 @@
 package io.zookit.server.repair;
 
+import io.zookit.kernel.files.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,15 +49,11 @@ record RepairJournal(String subdirectory, Map<String, byte[]> values) {
     void write(Path dataDir) throws IOException {
         List<String> lines = new ArrayList<>(List.of(FORMAT, subdirectory));
         values.forEach((name, value) -> lines.add(name + " " + HexFormat.of().formatHex(value)));
-        Path unfinished = dataDir.resolve(FILE + ".tmp");
-        Files.deleteIfExists(unfinished);
-        Files.write(unfinished, lines, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-        Files.move(unfinished, dataDir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-        SetAsideDirectories.force(dataDir);
+        Directories.replaceFile(dataDir, FILE, String.join("\n", lines) + "\n");
     }
 
     static void delete(Path dataDir) throws IOException {
         Files.delete(dataDir.resolve(FILE));
-        SetAsideDirectories.force(dataDir);
+        Directories.force(dataDir);
     }
 }

@@ -4,7 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
-import io.zookit.spi.storage.DirectorySync;
+import io.zookit.kernel.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -113,16 +113,11 @@ public final class SetAsideDirectories {
             if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
                 moved.accept(path, target);
-                force(subdirectory);
+                Directories.force(subdirectory);
             }
         }
         for (Path directory : directories()) {
-            force(directory);
+            Directories.force(directory);
         }
-    }
-
-    /** Syncs a directory. If the volume cannot, the storage warns when it syncs its own. */
-    static void force(Path directory) throws IOException {
-        DirectorySync.force(directory, unsupported -> {});
     }
 }

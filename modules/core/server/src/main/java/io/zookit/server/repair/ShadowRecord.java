@@ -1,11 +1,10 @@
 package io.zookit.server.repair;
 
+import io.zookit.kernel.files.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 
@@ -63,7 +62,6 @@ public record ShadowRecord(
 
     /** Replaces the stored record atomically. */
     public void write(Path dataDirectory) throws IOException {
-        Path unfinished = dataDirectory.resolve(FILE + ".tmp");
         String text = "%x %x %x %x %x %x %x"
                 .formatted(
                         sinceMillis,
@@ -73,12 +71,6 @@ public record ShadowRecord(
                         firstMismatchZxid,
                         lastMismatchZxid,
                         differs ? 1 : 0);
-        Files.writeString(
-                unfinished,
-                text + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-        Files.move(unfinished, dataDirectory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        Directories.replaceFile(dataDirectory, FILE, text + "\n");
     }
 }
