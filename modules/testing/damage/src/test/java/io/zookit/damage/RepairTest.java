@@ -60,7 +60,10 @@ class RepairTest {
             member.tool("check-config").expect(0, "it sets its data aside");
             member.tool("salvage", "--yes").expect(1, "member of an ensemble");
             member.start();
-            ensemble.server(2).start();
+            // The intact server shows that the time before read-only mode has passed, and that no quorum has formed.
+            Server intact = ensemble.server(2).set("readonlymode.enabled", true).start();
+            Server.await("read-only mode", () -> intact.command("isro").equals("ro"));
+            assertEquals("null", member.command("isro"));
             assertTrue(ToolRun.of("status", ensemble.addresses()).output().contains("Server 1 has damaged data"));
             assertEquals(List.of(), member.setAside());
 
@@ -142,6 +145,16 @@ class RepairTest {
             member.tool("resync", ensemble.addresses()).expect(0, "The old data is kept");
             znodes.assertComplete(member.start());
             assertEquals(Role.FOLLOWING, member.role());
+        }
+    }
+
+    @Test
+    void resyncNamesTheServersThatReportNoDigest() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            ensemble.server(2).set("digest.enabled", false);
+            ensemble.start(2, 3);
+            ensemble.server(1).tool("resync", ensemble.addresses()).expect(1, "The servers [2");
+            assertEquals(List.of(), ensemble.server(1).setAside());
         }
     }
 

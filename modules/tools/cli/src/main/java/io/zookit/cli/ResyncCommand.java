@@ -11,6 +11,7 @@ import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus.Field;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -77,6 +78,7 @@ final class ResyncCommand extends EnsembleCommand {
                     "Refusing to set the data aside: no quorum of the other voters has completed a test write with"
                             + " a digest that matches the leader's, so this may be the last good copy. "
                             + describe(status)
+                            + missingDigests(status)
                             + " Nothing was changed. Start the server again.");
         }
         status.members().stream()
@@ -87,5 +89,19 @@ final class ResyncCommand extends EnsembleCommand {
                             "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
                                     + " Keep the old data until you have checked the new copy.");
         }
+    }
+
+    /** Returns the sentences that explain why serving members report no digest, or an empty string. */
+    private static String missingDigests(EnsembleStatus status) {
+        List<Long> ids = status.members().stream()
+                .filter(member -> member.report().text(Field.DIGEST) == null)
+                .map(member -> member.id())
+                .filter(status.serving()::contains)
+                .toList();
+        return ids.isEmpty()
+                ? ""
+                : " The servers " + ids + " report no digest. That requires digest.enabled, and memb in"
+                        + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
+                        + " A damaged member with repair.auto=true needs neither.";
     }
 }
