@@ -4,6 +4,7 @@ import io.zookit.integrity.Damage.Cost;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,14 @@ public final class IntegrityCheck {
     static long lastZxid(Storage storage) {
         List<Long> snapshots = storage.snapshots().zxids();
         return Math.max(storage.log().lastZxid(), snapshots.isEmpty() ? 0 : snapshots.get(0));
+    }
+
+    /** Returns the first zxid of the oldest log file. Unlike the open log, this shows a purge by another process. */
+    public static long firstFileZxid(Storage storage) {
+        return storage.archive()
+                .flatMap(archive -> archive.segments().stream().findFirst())
+                .map(StorageArchive.Segment::firstZxid)
+                .orElseGet(storage.log()::firstZxid);
     }
 
     private Damage lostState(String problem) {

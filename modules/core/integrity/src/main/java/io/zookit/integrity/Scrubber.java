@@ -152,13 +152,10 @@ public final class Scrubber {
     }
 
     private List<Object> fileSet() {
-        // The open storage does not notice a purge by another process, but its archive does.
-        long firstZxid = storage.archive()
-                .flatMap(archive -> archive.segments().stream().findFirst())
-                .map(StorageArchive.Segment::firstZxid)
-                .orElseGet(storage.log()::firstZxid);
         return List.of(
-                repair.log().truncations(), firstZxid, storage.snapshots().zxids());
+                repair.log().truncations(),
+                IntegrityCheck.firstFileZxid(storage),
+                storage.snapshots().zxids());
     }
 
     private Optional<Damage> read(Runnable progress) {

@@ -88,7 +88,12 @@ class DivergenceTest {
 
     /** Changes the snapshot, which leaves no trace on the server itself. */
     private void alterSnapshot() {
-        try (Storage storage = wrong.storage()) {
+        rewriteSnapshot(wrong, "/n5", null);
+    }
+
+    /** Rewrites the newest snapshot with another value of one znode, and with a given digest. */
+    private static void rewriteSnapshot(Server server, String changed, @Nullable Long digest) {
+        try (Storage storage = server.storage()) {
             storage.open();
             long zxid = storage.snapshots().zxids().get(0);
             try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
@@ -100,15 +105,25 @@ class DivergenceTest {
 
                     @Override
                     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-                        writer.node(path, path.equals("/n5") ? ByteBuffer.allocate(1) : data, acl, stat);
+                        writer.node(path, path.equals(changed) ? ByteBuffer.allocate(1) : data, acl, stat);
                     }
 
                     @Override
-                    public void end(@Nullable Long digest) {
-                        writer.end(null);
+                    public void end(@Nullable Long recorded) {
+                        writer.end(digest);
                     }
                 });
             }
+        }
+    }
+
+    /** Leaves a server with only a snapshot, whose content does not match its digest. */
+    private static void keepOnlyAMismatchingSnapshot(Server server, String changed) {
+        rewriteSnapshot(server, changed, 1L);
+        try (Storage storage = server.storage()) {
+            storage.open();
+            long zxid = storage.snapshots().zxids().get(0);
+            storage.log().retire(zxid, zxid);
         }
     }
 
@@ -127,6 +142,36 @@ class DivergenceTest {
         ensemble.start(1, 2);
         wrong.start();
         assertOnlyTheWrongServerIsRepaired();
+    }
+
+    @Test
+    void snapshotThatDoesNotMatchItsDigestIsOutvoted() throws IOException {
+        keepOnlyAMismatchingSnapshot(wrong, "/n5");
+        wrong.tool("verify").expect(1, "A server would start");
+        ensemble.start(1, 2);
+        wrong.start();
+        assertOnlyTheWrongServerIsRepaired();
+    }
+
+    @Test
+    void wrongDigestsInTheSnapshotsOfAQuorumDoNotStopTheEnsemble() throws IOException {
+        Server other = ensemble.server(1);
+        ensemble.start(1, 3);
+        znodes.write(wrong, 1);
+        Server.await("equal logs", () -> other.zxid() == wrong.zxid());
+        other.takeSnapshot();
+        wrong.takeSnapshot();
+        ensemble.stop();
+        keepOnlyAMismatchingSnapshot(other, "none");
+        keepOnlyAMismatchingSnapshot(wrong, "none");
+
+        ensemble.start(1, 3);
+        znodes.write(wrong, 1);
+        ensemble.start(2);
+        for (int id = 1; id <= 3; id++) {
+            znodes.assertComplete(ensemble.server(id));
+            assertEquals(List.of(), ensemble.server(id).setAside());
+        }
     }
 
     @Test

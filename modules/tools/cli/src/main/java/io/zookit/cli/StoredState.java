@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.integrity.Damage;
+import io.zookit.integrity.SnapshotDigestCheck;
 import io.zookit.integrity.StateReader;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
@@ -69,15 +70,25 @@ final class StoredState {
 
     /** Recovers the state up to the first damage, which is passed to a handler. */
     static StoredState upToDamage(Storage storage, Consumer<StorageException> onDamage) {
+        return SnapshotDigestCheck.recover(digestCheck -> recover(storage, digestCheck, onDamage));
+    }
+
+    private static StoredState recover(
+            Storage storage, SnapshotDigestCheck digestCheck, Consumer<StorageException> onDamage) {
         List<String> skipped = new ArrayList<>();
         StateReader reader = new StateReader(storage, failure -> skipped.add("passed over: " + failure.getMessage()));
-        StoredState state = reader.loadSnapshot(zxid -> ofSnapshot(storage.snapshots(), zxid))
+        StoredState state = reader.loadSnapshot(zxid -> ofSnapshot(storage.snapshots(), zxid, digestCheck))
                 .orElseGet(StoredState::new);
         state.remarks.addAll(skipped);
+        digestCheck.accepted().ifPresent(mismatch -> {
+            state.remarks.add("used despite a digest mismatch: " + mismatch);
+            state.differs = true;
+        });
         try {
             reader.replay((zxid, record) -> state.apply(storage, zxid, record));
         } catch (StorageException failure) {
-            if (!Damage.isShownBy(failure)) {
+            if (!Damage.isShownBy(failure)
+                    || (digestCheck.hasRejected() && failure instanceof CorruptStorageException)) {
                 throw failure;
             }
             onDamage.accept(failure);
@@ -95,9 +106,13 @@ final class StoredState {
      * @throws CorruptStorageException if it is corrupt
      */
     static StoredState ofSnapshot(SnapshotStore snapshots, long zxid) {
+        return ofSnapshot(snapshots, zxid, SnapshotDigestCheck.rejecting());
+    }
+
+    private static StoredState ofSnapshot(SnapshotStore snapshots, long zxid, SnapshotDigestCheck digestCheck) {
         StoredState state = new StoredState();
         try {
-            state.load(snapshots, zxid);
+            state.load(snapshots, zxid, digestCheck);
         } catch (BrokenSnapshotException | WireFormatException malformed) {
             throw new CorruptStorageException(
                     "snapshot of " + Zxid.text(zxid) + ": " + malformed.getMessage(), malformed);
@@ -105,16 +120,13 @@ final class StoredState {
         return state;
     }
 
-    private void load(SnapshotStore snapshots, long zxid) {
+    private void load(SnapshotStore snapshots, long zxid, SnapshotDigestCheck digestCheck) {
         Loading loading = new Loading(tree.startLoad());
         snapshots.read(zxid, loading);
         loading.loader.finish(zxid);
         snapshotZxid = zxid;
         snapshotHasDigest = loading.digest != null;
-        if (loading.digest != null && loading.digest != tree.digest()) {
-            throw new CorruptStorageException("snapshot of " + Zxid.text(zxid) + ": recorded digest " + loading.digest
-                    + ", computed digest " + tree.digest());
-        }
+        digestCheck.compare(zxid, loading.digest, tree.digest());
     }
 
     private void apply(Storage storage, long zxid, ByteBuffer record) {
@@ -222,7 +234,7 @@ final class StoredState {
         return snapshotZxid;
     }
 
-    /** Returns whether the tree differs from the last digest in the log. */
+    /** Returns whether the tree differs from the last recorded digest. */
     boolean differsFromLog() {
         return differs;
     }

@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.Damage.Cost;
+import io.zookit.integrity.IntegrityCheck;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
@@ -72,7 +73,7 @@ final class VerifyCommand extends ToolCommand {
     private boolean report(Summary state) {
         if (state.differsFromLog()) {
             out().println(
-                            "state: INVALID: the data does not match the last digest in the log. A server would start; see \"Digest mismatch\" in the runbook.");
+                            "state: INVALID: the data does not match the last digest in the log or the snapshot. A server would start; see \"Digest mismatch\" in the runbook.");
             return false;
         }
         out().println("state: valid, " + state.text());
@@ -89,7 +90,7 @@ final class VerifyCommand extends ToolCommand {
     private void verifyFiles(Storage storage) {
         storage.repairs().forEach(repair -> out().println("note: at startup: " + repair));
         List<Long> snapshots = storage.snapshots().zxids();
-        long firstFile = firstFile(storage);
+        long firstFile = IntegrityCheck.firstFileZxid(storage);
         for (long zxid : snapshots) {
             boolean valid = check(
                     "snapshot of " + Zxid.text(zxid),
@@ -103,7 +104,8 @@ final class VerifyCommand extends ToolCommand {
             // history.
             historyHasGap |= !valid && zxid != snapshots.get(0);
         }
-        historyHasGap |= !check("log", () -> firstFile(storage) > firstFile, () -> readLog(storage, snapshots));
+        historyHasGap |= !check(
+                "log", () -> IntegrityCheck.firstFileZxid(storage) > firstFile, () -> readLog(storage, snapshots));
         storage.archive()
                 .ifPresent(archive -> verifyRetired(archive, storage.log().firstZxid()));
     }
@@ -154,13 +156,6 @@ final class VerifyCommand extends ToolCommand {
                         ? ""
                         : " from " + Zxid.text(storage.log().firstZxid()) + " to "
                                 + Zxid.text(storage.log().lastZxid()));
-    }
-
-    private static long firstFile(Storage storage) {
-        return storage.archive()
-                .flatMap(archive -> archive.segments().stream().findFirst())
-                .map(StorageArchive.Segment::firstZxid)
-                .orElse(0L);
     }
 
     /** @param purged whether a running server has deleted the files during the check */

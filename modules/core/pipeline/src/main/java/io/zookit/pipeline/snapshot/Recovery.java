@@ -1,5 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.integrity.SnapshotDigestCheck;
 import io.zookit.integrity.StateReader;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
@@ -39,8 +40,8 @@ public final class Recovery {
     private final ServerClock clock;
     private final RecoveryProgress progress;
     private final ThreadFactory threads;
-    private final DigestComparison digests = new DigestComparison(true);
 
+    private DigestComparison digests = new DigestComparison(true);
     private long digestsCountFrom;
     private boolean fromBlocks;
 
@@ -105,13 +106,18 @@ public final class Recovery {
      */
     public Recovered recover(SnapshotPreloader preloader) {
         long began = clock.monotonicMillis();
+        return SnapshotDigestCheck.recover(digestCheck -> recover(preloader, digestCheck, began));
+    }
+
+    private Recovered recover(SnapshotPreloader preloader, SnapshotDigestCheck digestCheck, long began) {
+        digests = new DigestComparison(true);
         progress.begin(storage.log().lastZxid());
         StateReader reader = new StateReader(
                 storage,
                 failure ->
                         LOG.warn("A snapshot is corrupt or unreadable, trying an older one: {}", failure.getMessage()));
         SnapshotLoad preloaded = preloader.take();
-        Base base = reader.loadSnapshot(zxid -> base(zxid, preloaded))
+        Base base = reader.loadSnapshot(zxid -> base(zxid, preloaded, digestCheck))
                 .orElseGet(() -> new Base(new DataTree(treeOptions), new SessionTable<>(), 0));
         long snapshotMillis = clock.monotonicMillis() - began;
         LogGrowthCounter replayed = replay(reader, base);
@@ -137,17 +143,24 @@ public final class Recovery {
         }
     }
 
-    private Base base(long zxid, @Nullable SnapshotLoad preloaded) {
+    private Base base(long zxid, @Nullable SnapshotLoad preloaded, SnapshotDigestCheck digestCheck) {
         progress.snapshot(zxid);
-        SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid);
+        SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid, digestCheck);
         fromBlocks = load.fromBlocks();
         digestsCountFrom = load.exactFrom();
         digests.restart(load.isComparable(), 0);
+        digestCheck.accepted().ifPresent(mismatch -> {
+            LOG.error(
+                    "Digest mismatch in the {}. Using it, because its checksums are valid and no older snapshot can replace it."
+                            + " The data or the digest is wrong; see \"Digest mismatch\" in the runbook",
+                    mismatch);
+            digests.restart(false, zxid);
+        });
         return new Base(load.tree, load.sessions, zxid);
     }
 
-    private SnapshotLoad load(long zxid) {
-        try (SnapshotLoad load = new SnapshotLoad(zxid, treeOptions, progress, threads)) {
+    private SnapshotLoad load(long zxid, SnapshotDigestCheck digestCheck) {
+        try (SnapshotLoad load = new SnapshotLoad(zxid, treeOptions, progress, threads, digestCheck)) {
             storage.snapshots().read(zxid, load);
             load.finish();
             return load;

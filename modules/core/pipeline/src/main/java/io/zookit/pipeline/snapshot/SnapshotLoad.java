@@ -1,17 +1,18 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.integrity.SnapshotDigestCheck;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
-import io.zookit.model.Zxid;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.session.SessionTable;
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.BlockContent;
 import io.zookit.wire.BlockDecoder;
+import io.zookit.wire.LeafRecord;
 import io.zookit.wire.Leaves;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,12 +28,19 @@ final class SnapshotLoad implements SnapshotSink, BlockContent, AutoCloseable {
     private final BlockDecoder blocks = new BlockDecoder(this);
     private final RecoveryApplier work;
     private final RecoveryProgress progress;
+    private final SnapshotDigestCheck digestCheck;
     private @Nullable Long digest;
     private long exactFrom;
     private boolean fromBlocks;
 
-    SnapshotLoad(long zxid, TreeOptions options, RecoveryProgress progress, ThreadFactory threads) {
+    SnapshotLoad(
+            long zxid,
+            TreeOptions options,
+            RecoveryProgress progress,
+            ThreadFactory threads,
+            SnapshotDigestCheck digestCheck) {
         this.zxid = zxid;
+        this.digestCheck = digestCheck;
         this.tree = new DataTree(options);
         this.work = new RecoveryApplier(threads);
         this.progress = progress;
@@ -68,8 +76,22 @@ final class SnapshotLoad implements SnapshotSink, BlockContent, AutoCloseable {
 
     @Override
     public void leaves(Leaves leaves) {
-        work.add(loader.prepare(leaves), leaves.count(), leaves.parent().length() + leaves.records().length);
+        work.add(prepare(leaves), leaves.count(), leaves.parent().length() + leaves.records().length);
         progress.znodes(leaves.count());
+    }
+
+    private Runnable prepare(Leaves leaves) {
+        try {
+            return loader.prepare(leaves);
+        } catch (BrokenSnapshotException mismatch) {
+            digestCheck.report(zxid, String.valueOf(mismatch.getMessage()));
+            // The loader computes each digest that is 0.
+            byte[] records = leaves.records().clone();
+            for (int at = 0; at < records.length; at += LeafRecord.length(records, at)) {
+                LeafRecord.setDigest(records, at, 0);
+            }
+            return loader.prepare(new Leaves(leaves.parent(), leaves.acl(), records, leaves.count()));
+        }
     }
 
     @Override
@@ -105,9 +127,8 @@ final class SnapshotLoad implements SnapshotSink, BlockContent, AutoCloseable {
         work.finish();
         loader.finish(zxid);
         tree.recentChanges().unknownUpTo(exactFrom);
-        if (digest != null && tree.options().digestEnabled() && digest != tree.digest()) {
-            throw new CorruptStorageException("snapshot of " + Zxid.text(zxid) + ": recorded digest " + digest
-                    + ", computed digest " + tree.digest());
+        if (tree.options().digestEnabled()) {
+            digestCheck.compare(zxid, digest, tree.digest());
         }
     }
 }

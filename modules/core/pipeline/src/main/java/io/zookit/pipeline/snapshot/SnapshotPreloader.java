@@ -1,5 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.integrity.SnapshotDigestCheck;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Zxid;
@@ -63,7 +64,7 @@ public final class SnapshotPreloader {
         private @Nullable SnapshotLoad load;
 
         Writer(long zxid) {
-            load = new SnapshotLoad(zxid, options, new RecoveryProgress(), threads);
+            load = new SnapshotLoad(zxid, options, new RecoveryProgress(), threads, SnapshotDigestCheck.rejecting());
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.zookit.pipeline.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,6 +28,8 @@ import io.zookit.tree.Znode;
 import io.zookit.wire.BlockContent;
 import io.zookit.wire.BlockEncoder;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.LeafRecord;
+import io.zookit.wire.Leaves;
 import io.zookit.wire.TxnCodec;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -36,10 +39,12 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When an older snapshot may take the place of the newest one: never for less than was acknowledged. */
 class RecoveryTest {
@@ -54,6 +59,9 @@ class RecoveryTest {
     private final NavigableSet<Long> log = new TreeSet<>();
     /** How many the older snapshot has beside those of every tree. */
     private int znodes;
+
+    /** The content of the newest snapshot, if reading it does not fail. */
+    private Consumer<SnapshotSink> newestContent = sink -> {};
 
     private List<Long> stored = List.of(EPOCH_BEGINS, OLDER);
 
@@ -102,6 +110,35 @@ class RecoveryTest {
             Znode node = tree.find("/" + number);
             assertEquals(number, ByteBuffer.wrap(node.content()).getInt(node.dataOffset()));
         }
+    }
+
+    /** Writes a tree with one leaf, and a wrong digest of the tree or of the leaf. */
+    private static void writeWrongDigest(SnapshotSink sink, boolean ofLeaf) {
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        byte[] record = new byte[LeafRecord.HEADER_BYTES + 1];
+        LeafRecord.write(record, 0, "/a", 1, null, stat);
+        LeafRecord.setDigest(record, 0, ofLeaf ? 1 : 0);
+        BlockEncoder blocks = new BlockEncoder(1, sink::block);
+        blocks.node("/", null, Acl.OPEN_UNSAFE, stat);
+        blocks.leaves(new Leaves("", Acl.OPEN_UNSAFE, record, 1));
+        blocks.flush();
+        sink.end(ofLeaf ? null : 1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void snapshotWithAWrongDigestIsUsedOnlyIfNothingCanReplaceIt(boolean ofLeaf) {
+        newestContent = sink -> writeWrongDigest(sink, ofLeaf);
+        log.add(Zxid.of(5, 1));
+        Recovery.Recovered used = recover(storage(null));
+        assertEquals(EPOCH_BEGINS, used.snapshotZxid());
+        assertEquals(EPOCH_BEGINS, used.mismatchZxid());
+        assertNotNull(used.tree().find("/a"));
+
+        log.add(OLDER + 1);
+        Recovery.Recovered replaced = recover(storage(null));
+        assertEquals(OLDER, replaced.snapshotZxid());
+        assertEquals(0, replaced.mismatchZxid());
     }
 
     enum Transfer {
@@ -183,7 +220,11 @@ class RecoveryTest {
                 return stored;
             }
             if (arguments[0].equals(EPOCH_BEGINS)) {
-                throw newest;
+                if (newest != null) {
+                    throw newest;
+                }
+                newestContent.accept((SnapshotSink) arguments[1]);
+                return null;
             }
             writeTo((SnapshotSink) arguments[1]);
             return null;
