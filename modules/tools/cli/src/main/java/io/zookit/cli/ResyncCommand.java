@@ -11,8 +11,8 @@ import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus.Field;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -93,11 +93,10 @@ final class ResyncCommand extends EnsembleCommand {
 
     /** Returns the sentences that explain why serving members report no digest, or an empty string. */
     private static String missingDigests(EnsembleStatus status) {
-        List<Long> ids = status.members().stream()
-                .filter(member -> member.report().text(Field.DIGEST) == null)
-                .map(member -> member.id())
-                .filter(status.serving()::contains)
-                .toList();
+        Set<Long> ids = new TreeSet<>(status.serving());
+        status.members().stream()
+                .filter(member -> member.id() != null && member.report().text(Field.DIGEST) != null)
+                .forEach(member -> ids.remove(member.id()));
         return ids.isEmpty()
                 ? ""
                 : " The servers " + ids + " report no digest. That requires digest.enabled, and memb in"
