@@ -205,7 +205,12 @@ final class FaultRun implements AutoCloseable {
         }
         workload.awaitWrites(ensemble.members());
         workload.histories().allowStaleSyncs(false);
+        List<String> gatewayDisconnects = workload.takeGatewayDisconnects();
         Disruption disruption = workload.disruption().endPeriod();
+        if (disruption.disconnects().isEmpty()) {
+            // Whichever member the gateway has used, its residents are the direct twins of the gateway's clients.
+            assertEquals(List.of(), gatewayDisconnects, "Only clients of the gateway were disconnected");
+        }
         record("Recovered: " + disruption);
         checkSessions(disruption, injector.healthyMembers());
         return disruption;

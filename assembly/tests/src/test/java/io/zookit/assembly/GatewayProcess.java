@@ -26,6 +26,17 @@ final class GatewayProcess implements AutoCloseable {
     /** Starts a gateway with additional environment variables. */
     GatewayProcess(
             Path directory, Map<String, String> environment, String servers, List<String> lines, String... options) {
+        this(Distribution.built(), directory, environment, servers, lines, options);
+    }
+
+    /** Starts the gateway of any distribution. */
+    GatewayProcess(
+            Distribution distribution,
+            Path directory,
+            Map<String, String> environment,
+            String servers,
+            List<String> lines,
+            String... options) {
         try {
             Path file = Files.writeString(
                     Files.createDirectories(directory).resolve("gateway-" + port + ".cfg"),
@@ -33,7 +44,7 @@ final class GatewayProcess implements AutoCloseable {
             List<String> all = new ArrayList<>(List.of(
                     "--servers=" + servers, "--port=" + port, "--metrics-port=" + metricsPort, "--config=" + file));
             all.addAll(List.of(options));
-            running = launch(directory, environment, all);
+            running = launch(distribution, directory, environment, all);
             running.awaitLine("Gateway is ready");
         } catch (IOException | InterruptedException e) {
             throw new AssertionError("Cannot start a gateway", e);
@@ -50,9 +61,13 @@ final class GatewayProcess implements AutoCloseable {
     }
 
     static Running launch(Path directory, Map<String, String> environment, List<String> options) {
+        return launch(Distribution.built(), directory, environment, options);
+    }
+
+    private static Running launch(
+            Distribution distribution, Path directory, Map<String, String> environment, List<String> options) {
         List<String> command = new ArrayList<>(options);
-        command.add(
-                0, Distribution.built().directory().resolve("bin/zkGateway.sh").toString());
+        command.add(0, distribution.directory().resolve("bin/zkGateway.sh").toString());
         Map<String, String> variables = new HashMap<>(environment);
         variables.put(
                 "GATEWAY_JVMFLAGS",

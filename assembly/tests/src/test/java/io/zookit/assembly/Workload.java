@@ -11,8 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -33,6 +37,7 @@ final class Workload implements AutoCloseable {
     private final DisruptionRecorder disruption = new DisruptionRecorder();
     private boolean disconnectsForbidden;
     private int gatewayPort;
+    private final Queue<String> gatewayDisconnects = new ConcurrentLinkedQueue<>();
 
     private Workload(Ensemble ensemble, Timing timing, boolean localSessions, long seed) {
         this.ensemble = ensemble;
@@ -67,6 +72,19 @@ final class Workload implements AutoCloseable {
                 clients.get(clients.size() - 1).start();
             }
         }
+    }
+
+    /** Records that a client of the gateway has lost its connection. Thread-safe. */
+    void gatewayDisconnected(String description) {
+        gatewayDisconnects.add(description);
+    }
+
+    /** Waits until the clients of the gateway are served, and returns their disconnects since the last call. */
+    List<String> takeGatewayDisconnects() throws Exception {
+        awaitProgress(client -> client.role() == Role.RELAYED);
+        return Stream.generate(gatewayDisconnects::poll)
+                .takeWhile(Objects::nonNull)
+                .toList();
     }
 
     int gatewayPort() {

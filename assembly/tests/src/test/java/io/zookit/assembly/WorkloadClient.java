@@ -180,6 +180,8 @@ final class WorkloadClient {
             if (connected && role.isResident()) {
                 workload.disruption()
                         .add(new Disruption.Disconnect(name(), member.id(), e.toString(), session.pendingCount()));
+            } else if (connected && role == Role.RELAYED) {
+                workload.gatewayDisconnected(toString());
             }
             LockSupport.parkNanos(MILLISECONDS.toNanos(connected ? 0 : RECONNECT_MILLIS));
         }

@@ -286,7 +286,7 @@ final class ClientSession {
                 }
             }
             case Xid.NOTIFICATION -> watchers.event(zxid, frame);
-            case Xid.AUTH -> handleAuthResponse(error);
+            case Xid.AUTH -> handleAuthResponse(zxid, error);
             default -> {
                 if (exchange.answered(xid, zxid, codeOf(error), frame, now)) {
                     end(SessionState.CLOSED);
@@ -397,12 +397,12 @@ final class ClientSession {
                 sessionCredentials.isReadOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
     }
 
-    private void handleAuthResponse(int error) {
+    private void handleAuthResponse(long renewalKey, int error) {
         if (error != 0) {
             refuse("the server rejected the credentials");
             return;
         }
-        Runnable answer = credentials.accepted();
+        Runnable answer = credentials.accepted(renewalKey);
         if (answer != null) {
             callbacks.later(answer);
         }

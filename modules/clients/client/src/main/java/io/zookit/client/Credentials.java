@@ -1,27 +1,23 @@
 package io.zookit.client;
 
+import io.zookit.relay.RetainedCredentials;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The client's {@code addAuth} credentials, which are sent again on every connection. */
+/** The client's {@code addAuth} credentials, which are sent again on every connection until a renewal replaces them. */
 final class Credentials {
-    private static final class Entry {
-        private final byte[] body;
-        private final Call<Boolean> call;
-        private boolean answered;
+    /** @param call the call of credentials that no server has accepted yet, or {@code null} */
+    private record Entry(byte[] body, @Nullable Call<Boolean> call) {}
 
-        Entry(byte[] body, Call<Boolean> call) {
-            this.body = body;
-            this.call = call;
-        }
-    }
-
-    private final List<Entry> all = new ArrayList<>();
+    private final RetainedCredentials retained = new RetainedCredentials();
+    /** The credentials that no server has accepted yet. */
+    private final List<Entry> added = new ArrayList<>();
     /** The entries sent on this connection that have no response yet, in order. */
     private final Deque<Entry> unacknowledged = new ArrayDeque<>();
 
@@ -35,68 +31,64 @@ final class Credentials {
         body.writeInt(0);
         body.writeString(scheme);
         body.writeBuffer(secret);
-        all.add(new Entry(body.toByteArray(), call));
+        added.add(new Entry(body.toByteArray(), call));
     }
 
     /** Returns the request bodies of all entries, to send on a new connection. */
     List<byte[]> sendAll() {
         unacknowledged.clear();
-        unacknowledged.addAll(all);
-        return all.stream().map(entry -> entry.body).toList();
+        retained.bodies().forEach(body -> unacknowledged.add(new Entry(body, null)));
+        unacknowledged.addAll(added);
+        return unacknowledged.stream().map(Entry::body).toList();
     }
 
     /** Returns the request body of the newest entry, to send on the current connection. */
     byte[] sendLast() {
-        Entry last = all.get(all.size() - 1);
+        Entry last = added.get(added.size() - 1);
         unacknowledged.add(last);
-        return last.body;
+        return last.body();
     }
 
     /**
      * Handles a successful response. Returns the callback that completes the call, or {@code null} if it is already
      * complete.
+     *
+     * @param renewalKey the zxid field of the response
      */
     @Nullable
-    Runnable accepted() {
+    Runnable accepted(long renewalKey) {
         Entry judged = unacknowledged.poll();
-        if (judged == null || judged.answered) {
+        if (judged == null) {
             return null;
         }
-        judged.answered = true;
-        return judged.call.answered(JuteReader.of(new byte[0]));
+        retained.accepted(judged.body(), renewalKey);
+        Call<Boolean> call = judged.call();
+        return call != null && added.remove(judged) ? call.answered(JuteReader.of(new byte[0])) : null;
     }
 
     /** Removes the entries that have timed out waiting for a connection, and returns their calls. */
     List<Call<?>> takeTimedOut(long now) {
         List<Call<?>> timedOut = new ArrayList<>();
-        all.removeIf(entry -> {
-            boolean over = !entry.answered && now > entry.call.connectionDeadline;
-            if (over) {
-                timedOut.add(entry.call);
-            }
-            return over;
-        });
+        added.removeIf(entry -> now > callOf(entry).connectionDeadline && timedOut.add(callOf(entry)));
         return timedOut;
     }
 
     /** Returns the time of the next timeout, or {@link Long#MAX_VALUE} if all entries were accepted. */
     long nextTimeout() {
-        return all.stream()
-                .filter(entry -> !entry.answered)
-                .mapToLong(entry -> entry.call.connectionDeadline + 1)
+        return added.stream()
+                .mapToLong(entry -> callOf(entry).connectionDeadline + 1)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
 
     /** Returns the calls that are still incomplete when the session ends. */
     List<Call<Boolean>> takeOpen() {
-        List<Call<Boolean>> open = new ArrayList<>();
-        for (Entry entry : all) {
-            if (!entry.answered) {
-                entry.answered = true;
-                open.add(entry.call);
-            }
-        }
+        List<Call<Boolean>> open = added.stream().map(Credentials::callOf).toList();
+        added.clear();
         return open;
+    }
+
+    private static Call<Boolean> callOf(Entry entry) {
+        return Objects.requireNonNull(entry.call());
     }
 }

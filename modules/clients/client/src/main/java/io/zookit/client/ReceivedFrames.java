@@ -29,10 +29,9 @@ final class ReceivedFrames {
         this.frameBytesMax = frameBytesMax;
     }
 
-    /** Resets the state for a new connection. */
-    void clear() {
-        received.clear();
-        taking = false;
+    /** Returns whether a part of a frame has arrived. Call after {@link #next} has returned {@code null}. */
+    boolean hasPartialFrame() {
+        return received.position() > 0;
     }
 
     /**

@@ -1,52 +1,117 @@
 package io.zookit.client;
 
+import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.relay.CloseCause;
 import io.zookit.relay.MoveCause;
 import io.zookit.relay.RelayEffects;
 import io.zookit.relay.RelayOptions;
 import io.zookit.relay.SessionRelay;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts a {@link SessionRelay} between a session and its driver, so that the session sees a series of sockets as one connection. */
-final class SessionMover implements RelayEffects {
+/** Puts a {@link SessionRelay} between a session and its sockets, so that the session sees a series of them as one connection. */
+final class SessionMover implements RelayEffects<Endpoint> {
     private static final Logger LOG = LoggerFactory.getLogger(SessionMover.class);
     private static final RelayOptions OPTIONS =
             new RelayOptions(RelayConnect.DEFAULT_HEARTBEAT_MILLIS, 2_500, Long.MAX_VALUE);
 
     private final ClientSession session;
-    private final SocketDriver driver;
-    private final SessionRelay relay = new SessionRelay(OPTIONS, this, null);
-    private final JuteWriter out = new JuteWriter(512);
+    private final AddressSelector addresses;
+    private final Function<Endpoint, ServerChannel> channels;
+    private final Consumer<String> onClose;
+    private final SessionRelay<Endpoint> relay = new SessionRelay<>(OPTIONS, this, null);
+    private @Nullable ServerChannel member;
+    private @Nullable ServerChannel candidate;
 
-    /** Takes over a connection whose connect response is the next frame. */
-    SessionMover(ClientSession session, SocketDriver driver) {
+    /**
+     * Takes over a connection whose connect response is the next frame.
+     *
+     * @param channels creates a channel, which the driver opens in its next cycle
+     * @param onClose ends the session's connection, for the given reason
+     */
+    SessionMover(
+            ClientSession session,
+            ServerChannel first,
+            AddressSelector addresses,
+            Function<Endpoint, ServerChannel> channels,
+            Consumer<String> onClose) {
         this.session = session;
-        this.driver = driver;
-        relay.adopt(session.connectRequest(), SocketDriver.now());
+        this.addresses = addresses;
+        this.channels = channels;
+        this.onClose = onClose;
+        candidate = first;
+        relay.adopt(session.connectRequest(), first.endpoint(), SocketDriver.now());
     }
 
-    SessionRelay relay() {
-        return relay;
+    @Nullable
+    ServerChannel member() {
+        return member;
     }
 
-    /** Handles a frame from the server, which has no length prefix. */
-    void received(ByteBuffer payload) {
+    @Nullable
+    ServerChannel candidate() {
+        return candidate;
+    }
+
+    /** Handles timeouts. The member is not expected to be heard from while the client does not read. */
+    void tick(boolean readingSuspended, long now) {
+        relay.memberReadPaused(readingSuspended || (member != null && member.isPaused()), now);
+        relay.tick(now);
+    }
+
+    /** Returns whether a candidate must be opened, or the session has output that the relay has not taken. */
+    boolean hasWork() {
+        return (candidate != null && candidate.isNew()) || session.out().size() > 0;
+    }
+
+    long deadlineMillis() {
+        return relay.deadlineMillis();
+    }
+
+    void established() {
+        relay.candidateConnected(SocketDriver.now());
+    }
+
+    /** Handles a frame from a server, which has no length prefix. */
+    void received(ServerChannel from, ByteBuffer payload) {
         int length = payload.remaining();
-        relay.memberFrame(
-                ByteBuffer.allocate(Integer.BYTES + length)
-                        .putInt(length)
-                        .put(payload)
-                        .array(),
-                SocketDriver.now());
+        byte[] frame = ByteBuffer.allocate(Integer.BYTES + length)
+                .putInt(length)
+                .put(payload)
+                .array();
+        if (from == member) {
+            relay.memberFrame(frame, SocketDriver.now());
+        } else {
+            relay.candidateFrame(frame, SocketDriver.now());
+        }
     }
 
-    /** Passes the session's output to the relay, and returns the bytes to send, which the driver clears. */
-    JuteWriter out() {
+    void receivedPartOfFrame(ServerChannel from) {
+        if (from == member) {
+            relay.memberReceiving(SocketDriver.now());
+        }
+    }
+
+    void failed(ServerChannel channel, String why) {
+        channel.close(why);
+        if (channel == member) {
+            relay.memberClosed(SocketDriver.now());
+        } else if (channel == candidate) {
+            relay.candidateClosed(SocketDriver.now());
+        }
+    }
+
+    /** Passes the session's output to the relay. */
+    void takeRequests() {
         ByteBuffer requests = ByteBuffer.wrap(session.out().toByteArray());
         session.out().clear();
         while (requests.hasRemaining()) {
@@ -54,8 +119,18 @@ final class SessionMover implements RelayEffects {
             requests.get(frame);
             relay.clientFrame(frame, SocketDriver.now());
         }
-        return out;
     }
+
+    void closeChannels(String why) {
+        if (member != null) {
+            member.close(why);
+        }
+        if (candidate != null) {
+            candidate.close(why);
+        }
+    }
+
+    // ---- the relay's effects
 
     @Override
     public void sendToClient(byte[] frame) {
@@ -64,18 +139,51 @@ final class SessionMover implements RelayEffects {
 
     @Override
     public void sendToMember(byte[] frame) {
-        out.writeRaw(frame, 0, frame.length);
+        Objects.requireNonNull(member).out().writeRaw(frame, 0, frame.length);
     }
 
     @Override
-    public void connect() {
-        driver.connectSoon();
+    public void memberUnresponsive() {
+        LOG.debug("Server {} does not respond", Objects.requireNonNull(member).endpoint());
     }
 
     @Override
     public void disconnect(MoveCause cause) {
-        out.clear();
-        driver.closeSocket(cause.name());
+        Objects.requireNonNull(member).close(cause.name());
+        member = null;
+    }
+
+    @Override
+    public @Nullable Endpoint connect(Set<Endpoint> excluded) {
+        for (int tried = 0; tried <= addresses.count() + excluded.size(); tried++) {
+            try {
+                Endpoint next = addresses.next();
+                if (!excluded.contains(next)) {
+                    candidate = channels.apply(next);
+                    return next;
+                }
+            } catch (UnknownHostException unknown) {
+                LOG.debug("Cannot resolve a server's name: {}", unknown.getMessage());
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void sendToCandidate(byte[] frame) {
+        Objects.requireNonNull(candidate).out().writeRaw(frame, 0, frame.length);
+    }
+
+    @Override
+    public void cancel(MoveCause cause) {
+        Objects.requireNonNull(candidate).close(cause.name());
+        candidate = null;
+    }
+
+    @Override
+    public void promote() {
+        member = candidate;
+        candidate = null;
     }
 
     @Override
@@ -85,6 +193,6 @@ final class SessionMover implements RelayEffects {
 
     @Override
     public void close(CloseCause cause) {
-        driver.close(relay.closeDetail());
+        onClose.accept(relay.closeDetail());
     }
 }

@@ -3,16 +3,13 @@ package io.zookit.client;
 import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.security.ClientSecurity;
 import io.zookit.client.security.Login;
-import io.zookit.client.security.Wire;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.WireFormatException;
 import java.io.IOException;
-import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -44,27 +41,22 @@ final class SocketDriver implements Runnable {
     private final CallbackThread callbacks;
     private final Random random;
     private final int timeout;
-    private final ReceivedFrames received;
+    private final int responseBytesMax;
     private final Selector selector;
     private final WritableServerProbe writableProbe;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awake = new AtomicBoolean();
     private volatile boolean over;
 
-    /** Present while the session's connection can outlive the socket. It then decides when to connect. */
+    /** The session's connection, unless the mover has taken it over. */
+    private @Nullable ServerChannel channel;
+
+    /** Present while the session's connection can outlive a socket. It then owns the channels. */
     private @Nullable SessionMover mover;
 
-    private @Nullable SocketChannel channel;
-    private @Nullable SelectionKey key;
+    /** The server of the latest attempt. */
     private @Nullable Endpoint endpoint;
-    /** Set once the channel is connected. */
-    private @Nullable Wire wire;
-    /** Whether the session handshake has started on this connection. */
-    private boolean begun;
-    /** Whether reading stopped, possibly with input left, because the callback thread was behind. */
-    private boolean paused;
 
-    private ByteBuffer sending = ByteBuffer.allocate(0);
     /** The number of failed attempts since the last successful connection. */
     private int failedAttempts;
 
@@ -93,7 +85,7 @@ final class SocketDriver implements Runnable {
         this.callbacks = callbacks;
         this.random = random;
         this.timeout = timeout;
-        this.received = new ReceivedFrames(responseBytesMax);
+        this.responseBytesMax = responseBytesMax;
         this.selector = Selector.open();
         this.writableProbe = new WritableServerProbe(selector, addresses, security);
         callbacks.onCaughtUp(() -> execute(() -> {}));
@@ -148,8 +140,8 @@ final class SocketDriver implements Runnable {
         for (SelectionKey ready : selector.selectedKeys()) {
             if (ready.attachment() instanceof WritableServerProbe search) {
                 search.ready(ready);
-            } else {
-                ready(ready);
+            } else if (ready.isValid() && ready.attachment() instanceof ServerChannel from) {
+                ready(from, ready);
             }
         }
         selector.selectedKeys().clear();
@@ -160,13 +152,12 @@ final class SocketDriver implements Runnable {
             session.readingSuspended(now);
         }
         if (mover != null) {
-            mover.relay().memberReadPaused(paused || callbacks.isBehind(), now);
-            mover.relay().tick(now);
+            mover.tick(callbacks.isBehind(), now);
         }
         String gone = session.tick(now);
         if (gone != null) {
             close(gone);
-        } else if (channel != null && !session.isServed() && now > connectDeadline) {
+        } else if (isConnecting() && !session.isServed() && now > connectDeadline) {
             close("timed out waiting for a response");
         }
         if (session.state() == SessionState.CONNECTED_READ_ONLY) {
@@ -177,17 +168,18 @@ final class SocketDriver implements Runnable {
                 connectAt = now;
             }
         }
-        if (channel == null && !session.state().isFinal() && now >= connectAt) {
+        if (!isConnecting() && !session.state().isFinal() && now >= connectAt) {
             connect(now);
         }
     }
 
     private long wakeAt() {
-        long tick = Math.min(
-                session.nextTick(),
-                mover == null ? Long.MAX_VALUE : mover.relay().deadlineMillis());
-        if (channel == null) {
+        long tick = Math.min(session.nextTick(), mover == null ? Long.MAX_VALUE : mover.deadlineMillis());
+        if (!isConnecting()) {
             return Math.min(tick, connectAt);
+        }
+        if (mover != null && mover.hasWork()) {
+            return now();
         }
         if (!session.isServed()) {
             return Math.min(tick, connectDeadline + 1);
@@ -203,84 +195,68 @@ final class SocketDriver implements Runnable {
         }
     }
 
-    /** Makes the next cycle connect to the next server. */
-    void connectSoon() {
-        connectAt = now();
+    /** Returns whether the session has a connection, or is opening one. */
+    private boolean isConnecting() {
+        return channel != null || mover != null;
     }
 
     private void connect(long now) {
         try {
-            Endpoint next = addresses.next();
-            endpoint = next;
+            ServerChannel next = newChannel(addresses.next());
             connectDeadline = now + Math.max(CONNECT_TIMEOUT_MILLIS_MIN, timeout / addresses.count());
-            SocketChannel opened = SocketChannel.open();
-            channel = opened;
-            opened.configureBlocking(false);
-            opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            key = opened.register(selector, SelectionKey.OP_CONNECT);
-            if (next.connect(opened)) {
-                connected(opened, next);
+            channel = next;
+            open(next);
+        } catch (UnknownHostException failure) {
+            session.unreachable(failure.toString());
+            recordFailedAttempt();
+            pause();
+        }
+    }
+
+    private ServerChannel newChannel(Endpoint to) {
+        endpoint = to;
+        return new ServerChannel(to, security, responseBytesMax);
+    }
+
+    private void open(ServerChannel next) {
+        try {
+            if (next.open(selector)) {
+                begin(next);
             }
         } catch (IOException failure) {
-            if (channel == null && mover == null) {
-                session.unreachable(failure.toString());
-                recordFailedAttempt();
-                pause();
-            } else {
-                failed(failure);
-            }
+            failed(next, failure);
         }
     }
 
-    private void connected(SocketChannel opened, Endpoint at) throws IOException {
-        Wire made = security.wire(opened, at.server().host(), at.server().port());
-        wire = made;
-        begin(made, at);
-    }
-
-    /** Starts the session handshake once the TLS handshake, if any, is complete. */
-    private void begin(Wire made, Endpoint at) throws IOException {
-        if (made.handshake()) {
+    /** Starts the session handshake on an established channel. */
+    private void begin(ServerChannel established) throws IOException {
+        if (mover == null) {
+            Endpoint at = established.endpoint();
             // This may block while it contacts a Kerberos server.
-            Login login =
-                    mover == null ? security.login(at.address(), at.server().host()) : null;
-            begun = true;
-            received.clear();
-            sending = ByteBuffer.allocate(0);
-            if (mover == null) {
-                session.connected(now(), login);
-            } else {
-                mover.relay().memberConnected(now());
-            }
+            Login login = security.login(at.address(), at.server().host());
+            session.connected(now(), login);
+        } else {
+            mover.established();
         }
     }
 
-    private void ready(SelectionKey ready) {
-        SocketChannel from = channel;
-        Endpoint at = endpoint;
-        if (from == null || at == null || !ready.isValid()) {
-            return;
-        }
+    private void ready(ServerChannel from, SelectionKey ready) {
         try {
-            Wire by = wire;
-            if (by == null) {
-                if (from.finishConnect()) {
-                    connected(from, at);
+            if (!from.isEstablished()) {
+                if (from.establish()) {
+                    begin(from);
                 }
-            } else if (!begun) {
-                begin(by, at);
             } else if (ready.isReadable()) {
-                receive(by);
+                receive(from);
             }
         } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            failed(failure);
+            failed(from, failure);
         }
     }
 
-    private void failed(Exception failure) {
+    private void failed(ServerChannel from, Exception failure) {
         if (mover != null && failure instanceof IOException) {
-            LOG.debug("Connection to {} failed: {}", endpoint, text(failure));
-            mover.relay().memberClosed(now());
+            mover.failed(from, text(failure));
         } else {
             close(text(failure));
         }
@@ -295,35 +271,39 @@ final class SocketDriver implements Runnable {
     /**
      * Reads until no input is left, because the selector does not report bytes that the TLS layer has already buffered.
      */
-    private void receive(Wire from) throws IOException {
+    private void receive(ServerChannel from) throws IOException {
         boolean before = session.isServed();
         boolean full = true;
-        while (full && begun && !session.state().isFinal() && !callbacks.isBehind()) {
-            full = received.read(from);
-            takeFrames();
+        while (full && from.isEstablished() && !session.state().isFinal() && !callbacks.isBehind()) {
+            full = from.read();
+            takeFrames(from);
         }
-        paused = full && begun;
+        from.paused(full && from.isEstablished());
         if (!before && session.isServed()) {
             servedSince = now();
             failedAttempts = 0;
-            LOG.debug("Connected to {}", endpoint);
+            LOG.debug("Connected to {}", from.endpoint());
             writableProbe.begin(servedSince);
         }
     }
 
-    private void takeFrames() {
+    private void takeFrames(ServerChannel from) {
         int bytes = 0;
         try {
-            for (ByteBuffer frame = received.next(); frame != null && begun; frame = received.next()) {
+            for (ByteBuffer frame = from.nextFrame(); frame != null && from.isEstablished(); frame = from.nextFrame()) {
                 bytes += frame.remaining();
                 if (mover == null && session.startsRelay(frame)) {
-                    mover = new SessionMover(session, this);
+                    mover = new SessionMover(session, from, addresses, this::newChannel, this::close);
+                    channel = null;
                 }
                 if (mover == null) {
                     session.received(new JuteReader(frame), now());
                 } else {
-                    mover.received(frame);
+                    mover.received(from, frame);
                 }
+            }
+            if (mover != null && from.isEstablished() && from.hasPartialFrame()) {
+                mover.receivedPartOfFrame(from);
             }
         } finally {
             callbacks.dispatch(bytes);
@@ -331,71 +311,44 @@ final class SocketDriver implements Runnable {
     }
 
     private void flush() {
-        Wire by = wire;
-        SelectionKey interests = key;
-        if (by == null || interests == null) {
+        flush(channel);
+        if (mover != null) {
+            mover.takeRequests();
+        }
+        ServerChannel candidate = mover == null ? null : mover.candidate();
+        if (candidate != null && candidate.isNew()) {
+            open(candidate);
+        }
+        flush(candidate);
+        // Last, because a failed candidate releases requests for the member.
+        flush(mover == null ? null : mover.member());
+    }
+
+    private void flush(@Nullable ServerChannel to) {
+        if (to == null) {
             return;
         }
         try {
-            if (!begun) {
-                interests.interestOps(
-                        by.isFull() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-                return;
+            if (to.isPaused() && !callbacks.isBehind()) {
+                receive(to);
             }
-            if (paused && !callbacks.isBehind()) {
-                receive(by);
-            }
-            JuteWriter out = mover == null ? session.out() : mover.out();
-            if (!begun) {
-                // The mover has closed the socket.
-                return;
-            }
-            if (!sending.hasRemaining() && out.size() > 0) {
-                sending = ByteBuffer.wrap(out.toByteArray());
-                out.clear();
-            }
-            if (sending.hasRemaining() || by.isFull()) {
-                by.write(sending);
-            }
-            boolean more = by.isFull() || sending.hasRemaining() || out.size() > 0;
-            int wanted = (more ? SelectionKey.OP_WRITE : 0) | (callbacks.isBehind() ? 0 : SelectionKey.OP_READ);
-            if (interests.interestOps() != wanted) {
-                interests.interestOps(wanted);
-            }
+            to.flush(to == channel ? session.out() : to.out(), !callbacks.isBehind());
         } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            failed(failure);
+            failed(to, failure);
         }
-    }
-
-    /** Closes the socket without notifying the session or scheduling another attempt. */
-    void closeSocket(String why) {
-        connectAt = Long.MAX_VALUE;
-        SocketChannel old = channel;
-        if (old == null) {
-            return;
-        }
-        LOG.debug("Connection to {} closed: {}", endpoint, why);
-        try (old) {
-            if (wire != null) {
-                wire.end();
-            }
-        } catch (IOException failure) {
-            LOG.debug("Failed to close a socket", failure);
-        }
-        channel = null;
-        key = null;
-        wire = null;
-        begun = false;
-        paused = false;
     }
 
     /** Ends the session's connection, and schedules a reconnect. */
-    void close(String why) {
-        if (channel == null && mover == null) {
+    private void close(String why) {
+        if (mover != null) {
+            mover.closeChannels(why);
+        } else if (channel != null) {
+            channel.close(why);
+        } else {
             return;
         }
         mover = null;
-        closeSocket(why);
+        channel = null;
         writableProbe.stop();
         long now = now();
         boolean served = session.isServed();

@@ -2,12 +2,17 @@ package io.zookit.operation;
 
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
+import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.RecentChanges;
+import io.zookit.tree.RecentVersions;
 import io.zookit.watch.WatchCatchUp;
 import io.zookit.watch.WatchConsumer;
 import io.zookit.watch.WatchTable;
+import io.zookit.watch.WatcherType;
+import io.zookit.wire.JuteWriter;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -83,6 +88,48 @@ public final class WatchReplay {
             case DELETED -> watches.fireDeleted(change.path(), ZnodePath.parent(change.path()), deliver);
             case DATA_CHANGED -> watches.fireDataChanged(change.path(), deliver);
         }
+    }
+
+    /** Returns whether {@link #answerBefore} can serve a request. */
+    public static boolean isRepeatable(Request request) {
+        return (request.code() == OpCode.GET_DATA || request.code() == OpCode.EXISTS)
+                && request instanceof ReadRequest<?>;
+    }
+
+    /**
+     * Serves a getData or exists with the state before a transaction that the tree's {@link RecentVersions} cover. The
+     * replay must have advanced to the preceding transaction, so that a new watch sees all later changes.
+     */
+    public ErrorCode answerBefore(long laterZxid, ReadRequest<?> read, ReadContext current, JuteWriter reply) {
+        ReadContext context = new ReadContext(
+                current.tree(), current.childLists(), watches, current.access(), current.caller(), current.limits());
+        PathRequest request = read.body() instanceof PathRequest body ? body : null;
+        String path = request == null ? null : request.path();
+        RecentVersions.Version earlier = path == null
+                ? null
+                : context.tree().recentVersions().before(laterZxid, path.isEmpty() ? ZnodePath.ROOT : path);
+        if (request == null || path == null || earlier == null) {
+            return read.answer(context, reply);
+        }
+        Stat stat = earlier.stat();
+        boolean withData = read.code() == OpCode.GET_DATA;
+        if (stat != null
+                && !context.check()
+                        .allows(
+                                earlier.acl(),
+                                Permissions.READ,
+                                context.caller().identities())) {
+            return ErrorCode.NO_AUTH;
+        }
+        ErrorCode watched = context.watch(request.watch() && (stat != null || !withData), path, WatcherType.DATA);
+        if (watched != ErrorCode.OK || stat == null) {
+            return watched == ErrorCode.OK ? ErrorCode.NO_NODE : watched;
+        }
+        if (withData) {
+            reply.writeBuffer(earlier.data());
+        }
+        reply.writeStat(stat);
+        return ErrorCode.OK;
     }
 
     /** Copies the remaining watches to the server's table. Returns false if they exceed a watch limit. */

@@ -53,6 +53,7 @@ import io.zookit.pipeline.schedule.StateExecutor;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.pipeline.session.RelayHeartbeats;
+import io.zookit.pipeline.session.RelayMoves;
 import io.zookit.pipeline.session.SessionLeases;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.session.SessionOwners;
@@ -208,18 +209,15 @@ final class StateStages {
         leases = new SessionLeases(server, channel, owners, runQueue);
         tracker = new SessionTracker(server, parts.expiry(), leases, proposals, propose, replies);
         pendingConnects = new PendingConnects(replies, parts.passwords());
-        relays = new RelayHeartbeats(server, replies);
-        sessions = new SessionLifecycle(
+        relays = new RelayHeartbeats(server, replies, leases);
+        RelayMoves moves = new RelayMoves(
                 server,
-                scope,
-                ids,
                 pendingConnects,
-                tracker,
-                owners,
-                forwarder,
+                leases,
                 replies,
-                relays,
                 extensions.extensions().extendsMultiRead());
+        sessions = new SessionLifecycle(
+                server, scope, ids, pendingConnects, tracker, owners, forwarder, replies, relays, moves);
         writes = new WritePath(
                 role, txnFactory, propose, proposals, forwarder, responses, replies, extensions::isLeaderCapable);
         Operations forwardable = new Operations(MemberControl.NONE, extensions.extensions());

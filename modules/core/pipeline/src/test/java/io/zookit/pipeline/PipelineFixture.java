@@ -49,6 +49,7 @@ import io.zookit.pipeline.propose.TxnFactory;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.pipeline.session.RelayHeartbeats;
+import io.zookit.pipeline.session.RelayMoves;
 import io.zookit.pipeline.session.SessionLeases;
 import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.session.SessionOwners;
@@ -163,8 +164,8 @@ public final class PipelineFixture {
                 owners,
                 forwarder,
                 replies,
-                new RelayHeartbeats(server, replies),
-                false);
+                new RelayHeartbeats(server, replies, leases),
+                new RelayMoves(server, pendingConnects, leases, replies, false));
         connects = new ConnectHandler(
                 server,
                 sessions,

@@ -29,8 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class DataTree {
     private static final byte[] NO_BYTES = new byte[0];
 
+    /** The memory for earlier versions, as a multiple of that for recent changes. */
+    private static final int VERSIONS_FACTOR = 2;
+
     private final TreeOptions options;
     private final RecentChanges changes;
+    private final RecentVersions versions;
     private ZnodeStore znodes;
     private long lastZxid;
     private boolean loading;
@@ -41,6 +45,7 @@ public final class DataTree {
     public DataTree(TreeOptions options) {
         this.options = options;
         changes = new RecentChanges(options.changesBytesMax());
+        versions = new RecentVersions(VERSIONS_FACTOR * options.changesBytesMax());
         znodes = new ZnodeStore(options);
         addBuiltIn(ZnodePath.ROOT, Acl.OPEN_UNSAFE, 0);
         addBuiltIn(ZnodePath.ZOOKEEPER, Acl.OPEN_UNSAFE, 0);
@@ -81,6 +86,11 @@ public final class DataTree {
     /** Returns the changes made by the most recent transactions. */
     public RecentChanges recentChanges() {
         return changes;
+    }
+
+    /** Returns the states that znodes had before the most recent marked transactions. */
+    public RecentVersions recentVersions() {
+        return versions;
     }
 
     /** Returns the digest of the tree (digest version 2), or 0 if digests are disabled. */
@@ -206,6 +216,7 @@ public final class DataTree {
         Check.state(znodes.walk() == null, "abort the snapshot walk before loading the tree");
         loading = true;
         lastZxid = 0;
+        versions.clear();
         znodes = new ZnodeStore(options);
         return new TreeLoader(this, znodes);
     }
@@ -285,7 +296,7 @@ public final class DataTree {
                     ? Outcome.done(delete, delete.path(), null)
                     : Outcome.failed(delete, delete.path(), error);
         } else if (txn instanceof Txn.SetAcl setAcl) {
-            return setAcl(setAcl);
+            return setAcl(header, setAcl);
         } else if (txn instanceof Txn.Check check) {
             return Outcome.done(check, check.path(), null);
         } else if (txn instanceof Txn.CloseSession close) {
@@ -308,10 +319,13 @@ public final class DataTree {
             return Outcome.failed(create, path, ErrorCode.NO_NODE);
         }
         Znode existing = path.length() == 1 ? parent : znodes.child(parent, path, slash + 1, path.length());
+        versions.changing(header.zxid(), parent, path, parentLength);
         if (existing != null) {
+            versions.changing(header.zxid(), existing, path, path.length());
             return replayCreate(header, create, existing, parent, parentLength);
         }
         Check.state(slash + 1 < path.length(), "a transaction creates a znode without a name: " + path);
+        versions.creating(header.zxid(), path);
         // Never decrease the parent's cversion or pzxid: during a replay, both values may already reflect a later
         // create.
         moveChildFactsForward(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
@@ -377,6 +391,7 @@ public final class DataTree {
         if (parent == null) {
             return ErrorCode.NO_NODE;
         }
+        versions.changing(header.zxid(), parent, path, parentLength);
         // Update pzxid even if the znode is gone: a fuzzy snapshot may hold the parent's state from before the deletion
         // and the parent's child list from after the deletion.
         znodes.setChildFacts(parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
@@ -387,6 +402,7 @@ public final class DataTree {
         if (EphemeralOwner.isTtl(node.ephemeralOwner())) {
             ttlZnodesDeleted++;
         }
+        versions.changing(header.zxid(), node, path, path.length());
         znodes.remove(parent, path, node);
         changes.add(header.zxid(), RecentChanges.Kind.DELETED, path, node.sharedAcl, parent.sharedAcl);
         if (listener != TreeListener.NONE) {
@@ -402,17 +418,19 @@ public final class DataTree {
         if (node == null) {
             return Outcome.failed(set, set.path(), ErrorCode.NO_NODE);
         }
+        versions.changing(header.zxid(), node, set.path(), set.path().length());
         node = znodes.setData(node, header, set, digestOf(predicted));
         changes.add(header.zxid(), RecentChanges.Kind.DATA_CHANGED, set.path(), node.sharedAcl, node.sharedAcl);
         listener.dataChanged(set.path(), node.acl());
         return Outcome.done(set, set.path(), node.stat());
     }
 
-    private Outcome setAcl(Txn.SetAcl setAcl) {
+    private Outcome setAcl(TxnHeader header, Txn.SetAcl setAcl) {
         Znode node = find(setAcl.path());
         if (node == null) {
             return Outcome.failed(setAcl, setAcl.path(), ErrorCode.NO_NODE);
         }
+        versions.changing(header.zxid(), node, setAcl.path(), setAcl.path().length());
         node = znodes.setAcl(node, setAcl.path(), setAcl.acl(), setAcl.aversion());
         return Outcome.done(setAcl, setAcl.path(), node.stat());
     }

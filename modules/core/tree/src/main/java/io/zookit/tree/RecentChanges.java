@@ -77,6 +77,15 @@ public final class RecentChanges {
         return knownAfter;
     }
 
+    /** Returns whether every change after a zxid is retained, and remains so while a quarter of the memory is filled. */
+    public boolean isKnownWithMargin(long zxid) {
+        long laterBytes = pages.stream()
+                .filter(page -> page.lastZxid() > zxid)
+                .mapToLong(ChangePage::bytes)
+                .sum();
+        return zxid >= knownAfter && laterBytes <= bytesMax / 4 * 3;
+    }
+
     /** Marks the history up to and including a zxid as unknown or incomplete. */
     public void unknownUpTo(long zxid) {
         knownAfter = Math.max(knownAfter, zxid);

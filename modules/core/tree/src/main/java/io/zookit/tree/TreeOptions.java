@@ -8,7 +8,8 @@ package io.zookit.tree;
  *     as a session ID. All members of an ensemble must use the same setting.
  * @param hashSalt the salt for hashing child names, which prevents deliberate collisions; its only other effect is on
  *     the order in which children are listed
- * @param changesBytesMax the maximum memory for {@link DataTree#recentChanges}; 0 retains no changes
+ * @param changesBytesMax the maximum memory for {@link DataTree#recentChanges}, and half of that for
+ *     {@link DataTree#recentVersions}; 0 retains neither
  */
 public record TreeOptions(boolean digestEnabled, boolean extendedTypes, long hashSalt, long changesBytesMax) {
     /** Creates options that retain no recent changes. */

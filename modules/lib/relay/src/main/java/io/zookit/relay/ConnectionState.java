@@ -9,10 +9,11 @@ import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,10 @@ final class ConnectionState {
     private final WatchSet watches = new WatchSet();
     /** The watches that the client's own setWatches request, which is still in flight, has fired. */
     private final WatchSet firedByRestore = new WatchSet();
-    /** The accepted auth packets by their bodies. */
-    private final Map<ByteBuffer, byte[]> credentials = new LinkedHashMap<>();
+
+    private final RetainedCredentials credentials = new RetainedCredentials();
+    /** The credentials that were sent to the current member again, and have no response yet. */
+    private final Deque<byte[]> restoring = new ArrayDeque<>(0);
     /** The delivered events of the transaction after the cursor. */
     private final List<Event> delivered = new ArrayList<>();
     /** How many of those events the current member has sent. */
@@ -119,7 +122,7 @@ final class ConnectionState {
         }
     }
 
-    void completed(Request request, int error, JuteReader response) {
+    void completed(Request request, long zxid, int error, JuteReader response) {
         if (pinned != null) {
             return;
         } else if (error == ErrorCode.SESSION_EXPIRED.code() || (error != 0 && request.authenticates())) {
@@ -127,10 +130,7 @@ final class ConnectionState {
         } else if (request.kind() == Kind.AUTH && response.remaining() > 0) {
             pin("an authentication with challenges cannot be repeated");
         } else if (request.kind() == Kind.AUTH) {
-            byte[] frame = request.frame();
-            if (credentials.putIfAbsent(ByteBuffer.wrap(frame).position(BODY), frame) == null) {
-                bytes += Frames.heapBytes(frame);
-            }
+            credentials.accepted(Arrays.copyOfRange(request.frame(), BODY, request.frame().length), zxid);
         } else if (request.kind() == Kind.READ) {
             updateWatches(request, error, response);
         }
@@ -161,7 +161,6 @@ final class ConnectionState {
         pinned = reason;
         watches.clear();
         firedByRestore.clear();
-        credentials.values().forEach(frame -> bytes -= Frames.heapBytes(frame));
         credentials.clear();
     }
 
@@ -178,17 +177,52 @@ final class ConnectionState {
         return firedByRestore.isEmpty() ? null : "a setWatches request is partly complete";
     }
 
-    RelayConnect.Move condition(int attempt) {
-        return new RelayConnect.Move(cursor, attempt, flags, !watches.isEmpty(), requests.oldestIs(Kind.WRITE));
+    /** Returns which requests may be in flight ahead of a write. */
+    RequestQueue.Overlap overlap() {
+        if (pinned != null) {
+            return RequestQueue.Overlap.ANY;
+        }
+        return (flags & RelayNotice.REPLAYS_READS) != 0
+                ? RequestQueue.Overlap.REPEATABLE_READS
+                : RequestQueue.Overlap.WRITES;
     }
 
-    /** Sends the credentials, the watches and the requests in flight to a new member. Returns the number of auth packets. */
-    int replay(Consumer<byte[]> member) {
+    /** @param optional whether the old connection remains usable after a refusal */
+    RelayConnect.Move condition(int attempt, boolean optional) {
+        List<Request> reads = requests.readsBeforeWrites();
+        int moveFlags = flags
+                | (optional ? RelayConnect.Move.OPTIONAL : 0)
+                | (reads.isEmpty() ? 0 : RelayConnect.Move.READS_BEFORE_WRITES);
+        boolean hasWatches = !watches.isEmpty() || reads.stream().anyMatch(Request::setsWatch);
+        return new RelayConnect.Move(cursor, attempt, moveFlags, hasWatches, requests.hasWrites());
+    }
+
+    /** Sends the credentials, the watches and the requests in flight to a new member. */
+    void replay(Consumer<byte[]> member) {
         received = 0;
-        credentials.values().forEach(member);
+        restoring.clear();
+        restoring.addAll(credentials.bodies());
+        restoring.forEach(body -> member.accept(authPacket(body)));
         watches.restore(member);
         requests.resend(watches.setWatches(Xid.RELAY_RESUME, List.of()), member);
-        return credentials.size();
+    }
+
+    private static byte[] authPacket(byte[] body) {
+        return ByteBuffer.allocate(BODY + body.length)
+                .putInt(BODY - Integer.BYTES + body.length)
+                .putInt(Xid.AUTH)
+                .putInt(OpCode.AUTH.code())
+                .put(body)
+                .array();
+    }
+
+    /** Returns whether a response belongs to an auth packet of {@link #replay}. */
+    boolean restoredCredential(long renewalKey) {
+        byte[] body = restoring.poll();
+        if (body != null && pinned == null) {
+            credentials.accepted(body, renewalKey);
+        }
+        return body != null;
     }
 
     byte[] ticket() {
@@ -196,6 +230,6 @@ final class ConnectionState {
     }
 
     long bytes() {
-        return bytes + watches.bytes() + firedByRestore.bytes() + ticket.length;
+        return bytes + credentials.bytes() + watches.bytes() + firedByRestore.bytes() + ticket.length;
     }
 }

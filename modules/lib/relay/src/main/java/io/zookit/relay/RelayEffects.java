@@ -1,28 +1,49 @@
 package io.zookit.relay;
 
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The I/O that a {@link SessionRelay} requests. A frame includes its length prefix, and neither side may change it after passing it on. No
- * method may call back into the relay.
+ * The I/O that a {@link SessionRelay} requests. A relay has at most two connections: one to the <em>member</em> that has the session, and one to a
+ * <em>candidate</em> that may take it over. A frame includes its length prefix, and neither side may change it after passing it on. No method may
+ * call back into the relay.
+ *
+ * @param <M> identifies a member, with {@code equals}
  */
-public interface RelayEffects {
+public interface RelayEffects<M> {
     /** Sends a frame to the client. */
     void sendToClient(byte[] frame);
 
-    /** Sends a frame on the current member connection. */
+    /** Sends a frame on the member connection. Does nothing if that has ended. */
     void sendToMember(byte[] frame);
 
-    /**
-     * Starts to connect to a member, preferably not the previous one. The result is a call of {@link SessionRelay#memberConnected} or
-     * {@link SessionRelay#memberClosed}. The relay enforces the timeout and the delay between attempts.
-     */
-    void connect();
+    /** Reports that the member has shown no sign of life for a while. New connections should avoid it. */
+    void memberUnresponsive();
 
-    /** Closes the member connection or cancels the attempt, if there is one. The relay must receive no further call for that connection. */
+    /** Closes the member connection. The relay must receive no further call for it. */
     void disconnect(MoveCause cause);
+
+    /**
+     * Starts to connect to a candidate. The result is a call of {@link SessionRelay#candidateConnected} or {@link SessionRelay#candidateClosed}.
+     * The relay enforces the timeout and the delay between attempts.
+     *
+     * @return the chosen member, or {@code null} if there is none besides the excluded ones
+     */
+    @Nullable
+    M connect(Set<M> excluded);
+
+    /** Sends a frame on the candidate connection. */
+    void sendToCandidate(byte[] frame);
+
+    /** Closes the candidate connection, or cancels its attempt. The relay must receive no further call for it. */
+    void cancel(MoveCause cause);
+
+    /** Makes the candidate connection the member connection. The previous one has been disconnected. */
+    void promote();
 
     /** Reports that the session is served by another connection, after a pause of the given length. */
     void moved(MoveCause cause, long pauseMillis);
 
-    /** Closes both connections after sending what is queued for the client. This is the last effect. */
+    /** Closes all connections after sending what is queued for the client. This is the last effect. */
     void close(CloseCause cause);
 }

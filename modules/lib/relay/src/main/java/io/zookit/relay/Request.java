@@ -1,10 +1,13 @@
 package io.zookit.relay;
 
 import io.zookit.model.OpCode;
+import io.zookit.model.ZnodePath;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** A client's request that has no response yet. */
 record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis) {
@@ -17,6 +20,9 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
     static final int TRY_REMOVE = 505;
     static final int LIST_WITH_DATA = 506;
     static final int LIST_RECURSIVE = 507;
+
+    /** The server changes the znodes below this path without transactions. */
+    private static final byte[] SERVER_PATH = ZnodePath.ZOOKEEPER.getBytes(StandardCharsets.UTF_8);
 
     /** Determines when a request may be sent, and how it is repeated after a move. */
     enum Kind {
@@ -97,6 +103,20 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
 
     boolean authenticates() {
         return kind == Kind.AUTH || kind == Kind.SASL;
+    }
+
+    /** Returns whether a member can serve this request again with the state before a later write. */
+    boolean isRepeatableRead() {
+        int pathStart = 4 * Integer.BYTES;
+        int pathEnd = Math.min(frame.length, pathStart + SERVER_PATH.length);
+        return (is(OpCode.GET_DATA) || is(OpCode.EXISTS))
+                && frame.length > pathStart
+                && !Arrays.equals(frame, pathStart, pathEnd, SERVER_PATH, 0, SERVER_PATH.length);
+    }
+
+    /** Returns whether a repeatable read may set a watch. */
+    boolean setsWatch() {
+        return frame[frame.length - 1] != 0;
     }
 
     boolean restoresWatches() {

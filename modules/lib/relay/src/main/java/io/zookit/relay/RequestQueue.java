@@ -6,18 +6,37 @@ import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The requests without a response. A request is held until it could be sent again after a move with the same meaning. The requests in flight are
- * therefore writes followed by reads, or a single authentication request.
+ * therefore writes and repeatable reads followed by other reads, or a single authentication request.
  */
 final class RequestQueue {
+    /** Bounds the work of a replay, because the member searches its recent changes for each such read. */
+    private static final int READS_BEFORE_A_WRITE_MAX = 512;
+
+    /** The requests that may be in flight when a write is sent. */
+    enum Overlap {
+        WRITES,
+        /** Writes, and {@linkplain Request#isRepeatableRead repeatable reads}. */
+        REPEATABLE_READS,
+        /** Any, because the session will not move. */
+        ANY
+    }
+
     private final Deque<Request> held = new ArrayDeque<>(1);
     private final Deque<Request> inFlight = new ArrayDeque<>(1);
     private final Deque<Request> pings = new ArrayDeque<>(1);
     private long bytes;
+
+    // The numbers of requests in flight, and the latest write among them.
+    private int writes;
+    private int repeatableReads;
+    private int lastWriteCxid;
 
     /** Adds a request. As on a member, a ping overtakes requests that have waited for an eighth of the session timeout. */
     void add(Request request, int timeoutMillis) {
@@ -34,16 +53,23 @@ final class RequestQueue {
 
     /** Returns the next request that may be sent, which is then in flight, or {@code null}. */
     @Nullable
-    Request nextToSend() {
+    Request nextToSend(Overlap overlap) {
         Request next = held.peek();
-        if (next == null || !maySend(next)) {
+        if (next == null || !maySend(next, overlap)) {
             return null;
         }
         (next.kind() == Kind.PING ? pings : inFlight).add(held.remove());
+        count(next, 1);
+        lastWriteCxid = next.kind() == Kind.WRITE ? RelayConnect.cxid(next.xid()) : lastWriteCxid;
         return next;
     }
 
-    private boolean maySend(Request next) {
+    private void count(Request request, int change) {
+        writes += request.kind() == Kind.WRITE ? change : 0;
+        repeatableReads += request.isRepeatableRead() ? change : 0;
+    }
+
+    private boolean maySend(Request next, Overlap overlap) {
         Request last = inFlight.peekLast();
         if (last == null || next.kind() == Kind.PING) {
             return true;
@@ -52,9 +78,13 @@ final class RequestQueue {
             // A resent request must have the identities that it had the first time.
             return false;
         }
+        if (next.kind() != Kind.WRITE || overlap == Overlap.ANY) {
+            return true;
+        }
         // A resent read must not see a later write, and a cxid must identify one write.
-        return next.kind() != Kind.WRITE
-                || (last.kind() == Kind.WRITE && RelayConnect.cxid(next.xid()) > RelayConnect.cxid(last.xid()));
+        boolean repeats = overlap == Overlap.REPEATABLE_READS && repeatableReads <= READS_BEFORE_A_WRITE_MAX;
+        return inFlight.size() == writes + (repeats ? repeatableReads : 0)
+                && (writes == 0 || RelayConnect.cxid(next.xid()) > lastWriteCxid);
     }
 
     /** Removes and returns the request to which a response belongs. */
@@ -64,22 +94,39 @@ final class RequestQueue {
         if (request == null || (!ping && request.xid() != xid)) {
             throw new WireFormatException("a response has the unexpected xid " + xid);
         }
+        count(request, -1);
         bytes -= Frames.heapBytes(request.frame());
         return request;
     }
 
-    /** Sends the requests in flight again, with the frame that ends the replay after the writes. */
+    /** Sends the requests in flight again, with the frame that ends the replay after the last write. */
     void resend(byte[] endOfReplay, Consumer<byte[]> member) {
-        inFlight.stream()
-                .filter(each -> each.kind() == Kind.WRITE)
-                .map(Request::frame)
-                .forEach(member);
+        int replayed = countUpToLastWrite();
+        inFlight.stream().limit(replayed).map(Request::frame).forEach(member);
         member.accept(endOfReplay);
-        inFlight.stream()
-                .filter(each -> each.kind() != Kind.WRITE)
-                .map(Request::frame)
-                .forEach(member);
+        inFlight.stream().skip(replayed).map(Request::frame).forEach(member);
         pings.forEach(ping -> member.accept(ping.frame()));
+    }
+
+    private int countUpToLastWrite() {
+        int count = 0;
+        int left = writes;
+        for (Iterator<Request> all = inFlight.iterator(); left > 0; count++) {
+            left -= all.next().kind() == Kind.WRITE ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Returns the reads in flight that a write in flight follows. */
+    List<Request> readsBeforeWrites() {
+        return inFlight.stream()
+                .limit(countUpToLastWrite())
+                .filter(each -> each.kind() != Kind.WRITE)
+                .toList();
+    }
+
+    boolean hasWrites() {
+        return writes > 0;
     }
 
     /** Returns the oldest request in flight other than a ping, or {@code null}. */

@@ -1,6 +1,6 @@
 package io.zookit.relay;
 
-import io.zookit.model.OpCode;
+import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
@@ -9,85 +9,110 @@ import io.zookit.wire.RelayConnect.ForwardedClient;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Relays one client connection to a member, and moves the session to another member when that one fails or leaves. If the client could notice a
  * move, the relay closes the client's connection instead. Every frame that the client receives comes from a member, including ping responses.
  *
+ * <p>The relay keeps its member connection until a candidate has accepted the session, and never closes the client's connection while it has one. A
+ * client therefore keeps its connection whenever it would have done so without the relay.
+ *
  * <p>Frames include their length prefix. Times are milliseconds of one monotonic clock. Not thread-safe.
+ *
+ * @param <M> identifies a member
  */
-public final class SessionRelay {
+public final class SessionRelay<M> {
     private static final long NEVER = Long.MAX_VALUE;
     /** How long a planned move waits for outstanding responses. A leaving member waits twice as long. */
     private static final int DRAIN_MILLIS = 500;
 
-    private static final int BACKOFF_STEP_MILLIS = 10;
-    private static final int BACKOFF_MILLIS_MAX = 200;
-    /** Stops a request that makes each member reset the connection. */
-    private static final int RESENDS_MAX = 8;
+    /** An attempt is abandoned if the member sends more than this while the candidate decides. */
+    private static final int DEFERRED_BYTES_MAX = 256 << 10;
 
+    /** The phase of the member connection. */
     private enum Phase {
         /** Waiting for the client's connect request. */
         NEW,
-        /** Waiting for the next connection attempt. */
-        BACKOFF,
-        CONNECTING,
-        /** Waiting for the connect response. */
-        HANDSHAKING,
+        /** There is no member connection. */
+        DETACHED,
         /** Receiving the events and responses that the previous connection has missed. */
         REPLAYING,
         SERVING,
-        /** Waiting for outstanding responses before a planned move. */
-        DRAINING,
         CLOSED
     }
 
-    private final RelayOptions options;
-    private final RelayEffects effects;
-    private final @Nullable ForwardedClient client;
-    private final RequestQueue requests = new RequestQueue();
-    private final ConnectionState state;
+    /** The step of the search for another member. */
+    private enum Step {
+        NONE,
+        /** Waiting for outstanding responses before a planned move. */
+        DRAINING,
+        /** Waiting for the next attempt. */
+        BACKOFF,
+        CONNECTING,
+        /** Waiting for the candidate's decision. The member's frames are deferred, so that the cursor stays where it is. */
+        HANDSHAKING
+    }
 
-    private Phase phase = Phase.NEW;
+    private final RelayOptions options;
+    private final RelayEffects<M> effects;
+    private final @Nullable ForwardedClient client;
+    private final SessionStream stream;
+
     /** The client's request until the session is established, and then the request that resumes it. */
     private @Nullable ConnectRequest connect;
 
     private long sessionId;
-    private long phaseDeadline = NEVER;
     private long lastClientMillis;
-    private long lastMemberMillis;
-    private boolean readPaused;
     private boolean adopted;
     private int attemptNumber;
-    private int resends;
     private String closeDetail = "";
 
-    // The current move, or the first connection.
-    private MoveCause cause = MoveCause.CONNECTION_LOST;
-    private long startMillis;
-    private int failures;
-    private int timeouts;
-    private int pendingCredentials;
+    // The member connection.
+    private Phase phase = Phase.NEW;
+    private @Nullable M member;
+    private long lastLifeMillis;
+    private long silenceEndMillis;
+    private boolean readPaused;
+
+    // The move, which lasts until the end of its replay.
+    private @Nullable Move<M> move;
+    private Step step = Step.NONE;
+    private long stepDeadline = NEVER;
+    private @Nullable M candidate;
+
+    // What the member has done during the step HANDSHAKING.
+    private final Deque<byte[]> deferred = new ArrayDeque<>(0);
+    private long deferredBytes;
+    private boolean deferredClose;
+    private long recoveryDeadline = NEVER;
 
     /** @param client the client for which a gateway connects, or {@code null} if the caller is the client */
-    public SessionRelay(RelayOptions options, RelayEffects effects, @Nullable ForwardedClient client) {
+    public SessionRelay(RelayOptions options, RelayEffects<M> effects, @Nullable ForwardedClient client) {
         this.options = options;
         this.effects = effects;
         this.client = client;
-        this.state = new ConnectionState(options.retainedBytesMax(), requests);
+        this.stream = new SessionStream(effects, options.retainedBytesMax());
     }
 
+    // ---- the client
+
     /**
-     * Takes over a connection on which the caller has sent a connect request with {@link RelayConnect#ABILITY}. The next call must pass the
-     * response to {@link #memberFrame}. The options must allow for the default heartbeat interval.
+     * Takes over, as the candidate, a connection on which the caller has sent a connect request with {@link RelayConnect#ABILITY}. The next call
+     * must pass the response to {@link #candidateFrame}. The options must allow for the default heartbeat interval.
      */
-    public void adopt(ConnectRequest sent, long now) {
-        connect = sent;
+    public void adopt(ConnectRequest sent, M connected, long now) {
+        begin(sent, now);
         lastClientMillis = now;
         adopted = true;
-        enter(Phase.HANDSHAKING, NEVER);
+        candidate = connected;
+        enter(Step.HANDSHAKING, NEVER);
     }
 
     /** Handles a frame from the client. The first one is its connect request. */
@@ -97,7 +122,7 @@ public final class SessionRelay {
             if (phase == Phase.NEW) {
                 open(ConnectRequest.read(Frames.payload(frame)), now);
             } else if (phase != Phase.CLOSED) {
-                requests.add(Request.of(frame, now), connect().timeoutMillis());
+                stream.requests().add(Request.of(frame, now), connect().timeoutMillis());
                 sendRequests();
             }
         } catch (WireFormatException malformed) {
@@ -110,67 +135,282 @@ public final class SessionRelay {
             throw new WireFormatException("the client is itself a relay");
         }
         // The notices end here, so the client must not expect any.
-        connect = new ConnectRequest(
-                request.protocolVersion() & ~RelayConnect.ABILITY,
-                request.lastZxidSeen(),
-                request.timeoutMillis(),
-                request.sessionId(),
-                request.password(),
-                request.readOnly(),
-                request.hasReadOnly());
-        startMillis = now;
+        begin(
+                new ConnectRequest(
+                        request.protocolVersion() & ~RelayConnect.ABILITY,
+                        request.lastZxidSeen(),
+                        request.timeoutMillis(),
+                        request.sessionId(),
+                        request.password(),
+                        request.readOnly(),
+                        request.hasReadOnly()),
+                now);
         attempt(now);
     }
 
-    /** Reports that the connection requested by {@link RelayEffects#connect} is open. */
-    public void memberConnected(long now) {
-        if (phase != Phase.CONNECTING) {
-            return;
-        }
-        RelayConnect.Move move = sessionId == 0 ? null : state.condition(++attemptNumber);
-        JuteWriter writer = new JuteWriter(128);
-        new RelayConnect(connect(), options.heartbeatMillis(), client, state.ticket(), move).write(writer);
-        enter(Phase.HANDSHAKING, now + (isClientResuming() ? moveTimeoutMillis() : attemptTimeoutMillis()));
-        effects.sendToMember(writer.toByteArray());
+    private void begin(ConnectRequest request, long now) {
+        connect = request;
+        phase = Phase.DETACHED;
+        stream.passesRenewalKeys((request.protocolVersion() & ChangesRequest.ABILITY) != 0);
+        // A client's own reconnect is unconditional, so it must not be repeated when the client may have gone
+        // elsewhere.
+        long limitMillis = isClientResuming() ? options.silenceMillis() : moveTimeoutMillis();
+        move = new Move<>(options, MoveCause.CONNECTION_LOST, now, now + limitMillis);
     }
+
+    private void sendRequests() {
+        boolean holds = step == Step.HANDSHAKING || (step != Step.NONE && move().holdsRequests());
+        if (hasMember() && !holds) {
+            stream.sendRequests();
+        }
+    }
+
+    // ---- the member
 
     /** Handles a frame from the member. */
     public void memberFrame(byte[] frame, long now) {
-        if (phase == Phase.CLOSED) {
+        if (!hasMember()) {
             return;
         }
-        lastMemberMillis = now;
         try {
             JuteReader reader = Frames.payload(frame);
             int xid = reader.readInt();
-            if (xid == Xid.RELAY_NOTICE) {
-                notice(RelayNotice.read(Frames.payload(frame)), now);
-            } else if (phase == Phase.HANDSHAKING) {
-                connectResponse(frame, reader);
+            RelayNotice notice = xid == Xid.RELAY_NOTICE ? RelayNotice.read(Frames.payload(frame)) : null;
+            if (notice == null
+                    || (notice.kind() == RelayNotice.Kind.HEARTBEAT && !notice.has(RelayNotice.UNCONFIRMED))) {
+                memberReceiving(now);
+            }
+            if (step == Step.HANDSHAKING) {
+                defer(frame, now);
+            } else if (notice != null) {
+                memberNotice(notice, now);
             } else {
-                reply(frame, xid, reader, now);
+                progressed(stream.received(frame, xid, reader), now);
             }
         } catch (WireFormatException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage());
         }
     }
 
-    private void notice(RelayNotice notice, long now) {
-        if (phase != Phase.HANDSHAKING) {
-            state.notice(notice);
-        }
-        if (notice.kind() == RelayNotice.Kind.CLOSE
-                || (notice.kind() == RelayNotice.Kind.LEAVE && adopted && sessionId == 0)) {
-            close(CloseCause.CLOSED_BY_MEMBER, notice.reason());
-        } else if (notice.kind() == RelayNotice.Kind.LEAVE && isServing()) {
-            drain(MoveCause.MEMBER_LEAVING, now);
-        } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
-            closeDetail = notice.reason();
-            leave(MoveCause.REFUSED, now);
+    /** Reports a sign of life, such as a part of a long frame. A member that was unresponsive keeps the session. */
+    public void memberReceiving(long now) {
+        lastLifeMillis = now;
+        silenceEndMillis = now + options.silenceMillis();
+        if (step == Step.NONE || !hasMember() || move().cause() != MoveCause.UNRESPONSIVE) {
+            return;
+        } else if (step == Step.HANDSHAKING) {
+            // The candidate may have taken the session already.
+            recoveryDeadline = Math.min(recoveryDeadline, now + options.heartbeatMillis());
+        } else {
+            stay();
         }
     }
 
-    private void connectResponse(byte[] frame, JuteReader response) {
+    private void defer(byte[] frame, long now) {
+        deferred.add(frame);
+        deferredBytes += Frames.heapBytes(frame);
+        if (deferredBytes > DEFERRED_BYTES_MAX) {
+            attemptFailed(MoveCause.REQUESTED, now);
+        }
+    }
+
+    private void memberNotice(RelayNotice notice, long now) {
+        stream.state().notice(notice);
+        if (notice.kind() == RelayNotice.Kind.CLOSE) {
+            close(CloseCause.CLOSED_BY_MEMBER, notice.reason());
+        } else if (notice.kind() == RelayNotice.Kind.LEAVE && phase == Phase.REPLAYING) {
+            M refusing = Objects.requireNonNull(member);
+            detach(MoveCause.REFUSED, now);
+            refused(refusing, notice.reason(), notice.has(RelayNotice.PERMANENT), now);
+            if (step != Step.CONNECTING) {
+                retry(MoveCause.REFUSED, now);
+            }
+        } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
+            stay();
+            drain(MoveCause.MEMBER_LEAVING, now);
+        }
+    }
+
+    private void progressed(SessionStream.Progress progress, long now) {
+        if (progress == SessionStream.Progress.NOT_RESTORED) {
+            close(CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches");
+        } else if (progress == SessionStream.Progress.SESSION_CLOSED) {
+            close(CloseCause.SESSION_ENDED, "the client has closed its session");
+        } else if (progress == SessionStream.Progress.REPLAYED && phase == Phase.REPLAYING) {
+            effects.moved(move().cause(), now - move().startMillis());
+            phase = Phase.SERVING;
+            stay();
+        } else if (step == Step.DRAINING && stream.requests().oldest() == null) {
+            attempt(now);
+        } else {
+            sendRequests();
+        }
+    }
+
+    /** Reports that the member connection has closed. */
+    public void memberClosed(long now) {
+        if (!hasMember()) {
+            return;
+        } else if (step == Step.HANDSHAKING) {
+            // The candidate's move closes this connection too.
+            deferredClose = true;
+            recoveryDeadline = NEVER;
+            return;
+        }
+        boolean wasReplaying = phase == Phase.REPLAYING;
+        if (move == null) {
+            startMove(MoveCause.CONNECTION_LOST, now);
+        }
+        detach(MoveCause.CONNECTION_LOST, now);
+        if (step == Step.CONNECTING) {
+            return;
+        } else if (wasReplaying) {
+            retry(MoveCause.CONNECTION_LOST, now);
+        } else {
+            attempt(now);
+        }
+    }
+
+    private void detach(MoveCause reason, long now) {
+        if (phase == Phase.SERVING) {
+            move().connectionLost(now);
+        }
+        phase = Phase.DETACHED;
+        member = null;
+        effects.disconnect(reason);
+    }
+
+    /** Reports whether the caller has stopped reading from the member. Missing heartbeats mean nothing during that time. */
+    public void memberReadPaused(boolean paused, long now) {
+        if (readPaused != paused) {
+            readPaused = paused;
+            silenceEndMillis = now + options.silenceMillis();
+        }
+    }
+
+    // ---- the search for another member
+
+    /** Moves the session once the outstanding responses have arrived. Does nothing if it cannot be moved, or if they take too long. */
+    public void move(long now) {
+        if (phase == Phase.SERVING && step == Step.NONE) {
+            drain(MoveCause.REQUESTED, now);
+        }
+    }
+
+    private void startMove(MoveCause cause, long startMillis) {
+        move = new Move<>(options, cause, startMillis, startMillis + moveTimeoutMillis());
+    }
+
+    private void drain(MoveCause cause, long now) {
+        startMove(cause, now);
+        enter(Step.DRAINING, now + DRAIN_MILLIS);
+        if (stream.requests().oldest() == null) {
+            attempt(now);
+        }
+    }
+
+    /** Ends the search, and continues with the member. */
+    private void stay() {
+        if (step == Step.CONNECTING) {
+            effects.cancel(MoveCause.REQUESTED);
+        }
+        enter(Step.NONE, NEVER);
+        move = phase == Phase.REPLAYING ? move : null;
+        sendRequests();
+    }
+
+    private void attempt(long now) {
+        if (!mayAttempt(now)) {
+            return;
+        }
+        Set<M> excluded = new HashSet<>(move().refusing());
+        if (member != null) {
+            excluded.add(member);
+        }
+        candidate = hasMember() || !move().isOver(now) ? effects.connect(excluded) : null;
+        if (candidate != null) {
+            enter(Step.CONNECTING, now + move().attemptTimeoutMillis());
+        } else if (!hasMember()) {
+            close(CloseCause.NO_MEMBER, move().failure(now));
+        } else if (move().cause() == MoveCause.REQUESTED) {
+            stay();
+        } else {
+            move().failed(MoveCause.REFUSED);
+            enter(Step.BACKOFF, now + options.silenceMillis());
+            sendRequests();
+        }
+    }
+
+    /** Returns whether the client cannot notice a move now. Otherwise ends the search. */
+    private boolean mayAttempt(long now) {
+        String obstacle = sessionId == 0 ? null : obstacle(now);
+        boolean isBusy = readPaused || stream.requests().oldest() != null;
+        if (hasMember()
+                && (obstacle != null || (isBusy && phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED))) {
+            stay();
+            return false;
+        } else if (obstacle != null) {
+            close(CloseCause.NOT_MOVABLE, obstacle);
+        }
+        return obstacle == null;
+    }
+
+    private @Nullable String obstacle(long now) {
+        // A move restarts the session timeout. A client gives up after two thirds of it without a response.
+        long idleMillis =
+                now - (stream.requests().bytes() == 0 ? lastClientMillis : Math.max(lastClientMillis, lastLifeMillis));
+        return idleMillis > connect().timeoutMillis() * 3L / 4
+                ? "the client has stopped sending pings"
+                : stream.obstacle(attemptNumber);
+    }
+
+    /** Reports that the connection requested by {@link RelayEffects#connect} is open. */
+    public void candidateConnected(long now) {
+        if (step != Step.CONNECTING || !mayAttempt(now)) {
+            return;
+        }
+        boolean optional = hasMember() && move().cause() != MoveCause.MEMBER_LEAVING;
+        RelayConnect.Move condition = sessionId == 0 ? null : stream.state().condition(++attemptNumber, optional);
+        JuteWriter writer = new JuteWriter(128);
+        new RelayConnect(
+                        connect(),
+                        options.heartbeatMillis(),
+                        client,
+                        stream.state().ticket(),
+                        condition)
+                .write(writer);
+        enter(Step.HANDSHAKING, now + (isClientResuming() ? moveTimeoutMillis() : move().attemptTimeoutMillis()));
+        effects.sendToCandidate(writer.toByteArray());
+    }
+
+    /** Handles a frame from the candidate. If it accepts the session, its further frames belong to {@link #memberFrame}. */
+    public void candidateFrame(byte[] frame, long now) {
+        if (step != Step.HANDSHAKING) {
+            return;
+        }
+        try {
+            JuteReader reader = Frames.payload(frame);
+            if (reader.readInt() == Xid.RELAY_NOTICE) {
+                candidateNotice(RelayNotice.read(Frames.payload(frame)), now);
+            } else {
+                connectResponse(frame, reader, now);
+            }
+        } catch (WireFormatException malformed) {
+            rejected(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage(), now);
+        }
+    }
+
+    private void candidateNotice(RelayNotice notice, long now) {
+        boolean leave = notice.kind() == RelayNotice.Kind.LEAVE;
+        if (notice.kind() == RelayNotice.Kind.CLOSE || (leave && adopted && sessionId == 0)) {
+            rejected(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
+        } else if (leave) {
+            refused(Objects.requireNonNull(candidate), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
+            attemptFailed(MoveCause.REFUSED, now);
+        }
+    }
+
+    private void connectResponse(byte[] frame, JuteReader response, long now) {
         int timeoutMillis = response.readInt();
         long id = response.readLong();
         byte[] password = response.readBuffer();
@@ -178,180 +418,145 @@ public final class SessionRelay {
             effects.sendToClient(frame);
         }
         if (timeoutMillis <= 0 || password == null) {
-            close(CloseCause.SESSION_ENDED, "the session has expired or was closed");
+            rejected(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
         } else if (sessionId == 0) {
             sessionId = id;
             connect = new ConnectRequest(
                     connect().protocolVersion(), connect().lastZxidSeen(), timeoutMillis, id, password, false, true);
-            serve();
-        } else if (timeoutMillis < connect().timeoutMillis()) {
-            close(CloseCause.NOT_MOVABLE, "the member grants a shorter session timeout");
+            promote(Phase.SERVING, now);
+            stay();
+        } else if (timeoutMillis < connect().timeoutMillis()
+                || !Arrays.equals(password, connect().password())) {
+            close(CloseCause.NOT_MOVABLE, "the member grants a shorter session timeout or another password");
         } else {
-            enter(Phase.REPLAYING, NEVER);
-            resends += requests.oldest() == null ? 0 : 1;
-            pendingCredentials = state.replay(effects::sendToMember);
+            promote(Phase.REPLAYING, now);
+            stream.replay();
             sendRequests();
         }
     }
 
-    private void reply(byte[] frame, int xid, JuteReader reader, long now) {
-        long zxid = reader.readLong();
-        int error = reader.readInt();
-        if (xid == Xid.NOTIFICATION) {
-            if (state.event(zxid, reader)) {
-                effects.sendToClient(frame);
-            }
-            return;
+    private void promote(Phase next, long now) {
+        if (hasMember()) {
+            effects.disconnect(move().cause());
         }
-        state.advance(zxid);
-        if (pendingCredentials > 0 || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME) {
-            restored(xid, error, now);
-            return;
+        deferred.clear();
+        deferredBytes = 0;
+        deferredClose = false;
+        member = candidate;
+        phase = next;
+        readPaused = false;
+        enter(Step.NONE, NEVER);
+        memberReceiving(now);
+        effects.promote();
+    }
+
+    /** Reports that the candidate connection has closed or could not be opened. */
+    public void candidateClosed(long now) {
+        if (step == Step.CONNECTING || step == Step.HANDSHAKING) {
+            attemptFailed(MoveCause.CONNECTION_LOST, now);
         }
-        Request request = requests.complete(xid);
-        state.completed(request, error, reader);
-        resends = 0;
-        effects.sendToClient(frame);
-        if (request.is(OpCode.CLOSE_SESSION) && error == 0) {
-            close(CloseCause.SESSION_ENDED, "the client has closed its session");
-        } else if (phase == Phase.DRAINING && requests.oldest() == null) {
-            endDrain(now);
+    }
+
+    /** Handles a response that ends the session's connection, unless the member still has the session. */
+    private void rejected(CloseCause cause, String reason, long now) {
+        if (hasMember() && !deferredClose) {
+            refused(Objects.requireNonNull(candidate), reason, true, now);
+            attemptFailed(MoveCause.REFUSED, now);
         } else {
-            sendRequests();
+            close(cause, reason);
         }
     }
 
-    /** Handles the response to one of the relay's own requests. */
-    private void restored(int xid, int error, long now) {
-        if (error != 0) {
-            close(CloseCause.NOT_MOVABLE, "restoring the credentials and watches failed with error " + error);
-        } else if (pendingCredentials > 0) {
-            pendingCredentials--;
-        } else if (xid == Xid.RELAY_RESUME) {
-            effects.moved(cause, now - startMillis);
-            serve();
+    private void refused(M refusing, String reason, boolean permanently, long now) {
+        move().refused(reason);
+        if (permanently) {
+            move().refusedPermanently(refusing, now);
         }
     }
 
-    private void serve() {
-        enter(Phase.SERVING, NEVER);
-        failures = 0;
-        timeouts = 0;
-        closeDetail = "";
+    /** Schedules the next attempt, and then catches up with the member, which may make that attempt unnecessary. */
+    private void attemptFailed(MoveCause reason, long now) {
+        effects.cancel(reason);
+        enter(Step.BACKOFF, now + move().failed(reason));
+        if (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED) {
+            stay();
+        }
+        boolean closed = deferredClose;
+        deferredClose = false;
+        deferredBytes = 0;
+        while (!deferred.isEmpty()) {
+            memberFrame(deferred.remove(), now);
+        }
+        if (closed) {
+            memberClosed(now);
+        }
         sendRequests();
-    }
-
-    private void sendRequests() {
-        Request next;
-        while ((phase == Phase.SERVING || phase == Phase.REPLAYING) && (next = requests.nextToSend()) != null) {
-            state.sent(next);
-            effects.sendToMember(next.frame());
+        if (step == Step.BACKOFF && stepDeadline <= now) {
+            attempt(now);
         }
     }
 
-    /** Reports that the member connection has closed or could not be opened. */
-    public void memberClosed(long now) {
-        if (phase != Phase.CLOSED) {
-            leave(MoveCause.CONNECTION_LOST, now);
+    private void retry(MoveCause reason, long now) {
+        enter(Step.BACKOFF, now + move().failed(reason));
+        if (stepDeadline <= now) {
+            attempt(now);
         }
     }
 
-    /** Reports whether the caller has stopped reading from the member. Missing heartbeats mean nothing during that time. */
-    public void memberReadPaused(boolean paused, long now) {
-        if (readPaused != paused) {
-            readPaused = paused;
-            lastMemberMillis = now;
-        }
-    }
-
-    /** Moves the session once the outstanding responses have arrived. Does nothing if it cannot be moved, or if they take too long. */
-    public void move(long now) {
-        if (phase == Phase.SERVING) {
-            drain(MoveCause.REQUESTED, now);
-        }
-    }
-
-    private void drain(MoveCause reason, long now) {
-        cause = reason;
-        if (phase == Phase.SERVING) {
-            startMillis = now;
-            enter(Phase.DRAINING, now + DRAIN_MILLIS);
-        }
-        if (requests.oldest() == null) {
-            endDrain(now);
-        }
-    }
-
-    private void endDrain(long now) {
-        if (obstacle(now) != null || (cause == MoveCause.REQUESTED && (readPaused || requests.oldest() != null))) {
-            serve();
-        } else {
-            leave(cause, now);
-        }
-    }
+    // ---- timers
 
     /** Handles timeouts. Call this regularly or at {@link #deadlineMillis}, after passing on the frames that have arrived. */
     public void tick(long now) {
-        if (now < deadlineMillis()) {
-            return;
-        } else if (phase == Phase.BACKOFF) {
-            attempt(now);
-        } else if (phase == Phase.DRAINING && now >= phaseDeadline) {
-            endDrain(now);
-        } else if (isServing() && obstacle(now) != null) {
-            // The member may recover before the client's own timeout.
-            lastMemberMillis = now;
-        } else {
-            timeouts += isServing() ? 0 : 1;
-            leave(MoveCause.UNRESPONSIVE, now);
+        if (now >= silenceDeadline()) {
+            memberSilent(now);
         }
+        if (now >= stepDeadline && (step == Step.BACKOFF || step == Step.DRAINING)) {
+            attempt(now);
+        } else if (now >= stepDeadline) {
+            attemptFailed(MoveCause.UNRESPONSIVE, now);
+        } else if (now >= recoveryDeadline) {
+            attemptFailed(MoveCause.REQUESTED, now);
+        }
+    }
+
+    private void memberSilent(long now) {
+        silenceEndMillis = now + options.silenceMillis();
+        effects.memberUnresponsive();
+        if (step == Step.NONE) {
+            if (move == null) {
+                startMove(MoveCause.UNRESPONSIVE, lastLifeMillis);
+            }
+            attempt(now);
+        }
+    }
+
+    private long silenceDeadline() {
+        return hasMember() && !readPaused ? silenceEndMillis : NEVER;
     }
 
     /** Returns when {@link #tick} has work, or {@link Long#MAX_VALUE}. Any other call may change the result. */
     public long deadlineMillis() {
-        boolean expectsHeartbeats = !readPaused && (isServing() || phase == Phase.REPLAYING);
-        return expectsHeartbeats ? Math.min(phaseDeadline, lastMemberMillis + options.silenceMillis()) : phaseDeadline;
+        return Math.min(silenceDeadline(), Math.min(stepDeadline, recoveryDeadline));
     }
 
-    /** Gives up the member connection or the attempt, and tries the next member if the client cannot notice that. */
-    private void leave(MoveCause reason, long now) {
-        effects.disconnect(reason);
-        if (phase == Phase.SERVING) {
-            cause = reason;
-            startMillis = now;
-        }
-        String obstacle = sessionId == 0 ? null : obstacle(now);
-        if (obstacle != null) {
-            close(CloseCause.NOT_MOVABLE, obstacle);
-        } else if (isServing() || failures++ == 0) {
-            attempt(now);
-        } else {
-            enter(Phase.BACKOFF, now + Math.min(BACKOFF_MILLIS_MAX, (long) failures * BACKOFF_STEP_MILLIS));
-        }
+    private void enter(Step next, long deadline) {
+        step = next;
+        stepDeadline = deadline;
+        recoveryDeadline = NEVER;
     }
 
-    private @Nullable String obstacle(long now) {
-        if (requests.bytes() == 0 && now - lastClientMillis > connect().timeoutMillis() * 3L / 4) {
-            // A move restarts the session timeout.
-            return "the client has stopped sending pings";
-        }
-        return resends >= RESENDS_MAX || attemptNumber == RelayConnect.Move.ATTEMPT_MAX
-                ? "the session has moved too often"
-                : state.obstacle();
+    private void close(CloseCause reason, String detail) {
+        phase = Phase.CLOSED;
+        enter(Step.NONE, NEVER);
+        deferred.clear();
+        closeDetail = detail;
+        effects.close(reason);
     }
 
-    private void attempt(long now) {
-        // A client's own reconnect is unconditional, so it must not be repeated when the client may have gone
-        // elsewhere.
-        if (now - startMillis >= (isClientResuming() ? options.silenceMillis() : moveTimeoutMillis())) {
-            close(
-                    CloseCause.NO_MEMBER,
-                    "no member has accepted the session within " + (now - startMillis) + " ms"
-                            + (closeDetail.isEmpty() ? "" : "; last refusal: " + closeDetail));
-        } else {
-            enter(Phase.CONNECTING, now + attemptTimeoutMillis());
-            effects.connect();
-        }
+    // ---- state
+
+    private boolean hasMember() {
+        return phase == Phase.SERVING || phase == Phase.REPLAYING;
     }
 
     private boolean isClientResuming() {
@@ -362,24 +567,12 @@ public final class SessionRelay {
         return Math.max(options.silenceMillis(), connect().timeoutMillis() / 3);
     }
 
-    /** Grows with each timeout, because a move waits for the disks of a quorum. */
-    private long attemptTimeoutMillis() {
-        return options.silenceMillis() * (1L + timeouts);
-    }
-
-    private void close(CloseCause reason, String detail) {
-        enter(Phase.CLOSED, NEVER);
-        closeDetail = detail;
-        effects.close(reason);
-    }
-
-    private void enter(Phase next, long deadline) {
-        phase = next;
-        phaseDeadline = deadline;
-    }
-
     private ConnectRequest connect() {
         return Objects.requireNonNull(connect);
+    }
+
+    private Move<M> move() {
+        return Objects.requireNonNull(move);
     }
 
     /** Returns the session id, or 0 until a member has accepted the session. */
@@ -387,29 +580,53 @@ public final class SessionRelay {
         return sessionId;
     }
 
-    /** Returns whether a member serves the session. */
+    /** Returns whether a member serves the session, and has no replay to finish. */
     public boolean isServing() {
-        return phase == Phase.SERVING || phase == Phase.DRAINING;
+        return phase == Phase.SERVING;
     }
 
-    /** Returns whether a move could start now. */
+    /** Returns whether a planned move could start now. */
     public boolean isMovable() {
-        return phase == Phase.SERVING && state.obstacle() == null;
+        return phase == Phase.SERVING && step == Step.NONE && stream.state().obstacle() == null;
+    }
+
+    /** Returns whether the failure of the member would disconnect the client. */
+    public boolean isBoundToMember() {
+        return phase == Phase.SERVING && stream.state().obstacle() != null;
+    }
+
+    /** Returns for how long the session has been waiting for a move, or 0. */
+    public long pauseMillis(long now) {
+        return move == null || sessionId == 0 || phase == Phase.CLOSED ? 0 : now - move.startMillis();
     }
 
     /** Returns whether some requests have not been sent to a member yet. */
     public boolean hasHeldRequests() {
-        return requests.hasHeld();
+        return stream.requests().hasHeld();
     }
 
-    /** Returns the memory of the requests without a response. The caller bounds it by not reading from the client. */
+    /** Returns the memory of the frames that wait for the member or the client. The caller bounds it by not reading from the client. */
     public long requestBytes() {
-        return requests.bytes();
+        return stream.requests().bytes() + deferredBytes;
     }
 
     /** Returns the memory of the watches and credentials, which {@link RelayOptions#retainedBytesMax} bounds. */
     public long retainedBytes() {
-        return state.bytes();
+        return stream.state().bytes();
+    }
+
+    /**
+     * Discards the copy of the watches and credentials. The session is then served, but no longer moved.
+     *
+     * @return false, without a change, during a move
+     */
+    public boolean releaseRetained(String reason) {
+        if (phase != Phase.SERVING || step == Step.HANDSHAKING) {
+            return false;
+        }
+        stream.state().pin(reason);
+        stay();
+        return true;
     }
 
     /** Describes the cause of {@link RelayEffects#close} for log messages. */

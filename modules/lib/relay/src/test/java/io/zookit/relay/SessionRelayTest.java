@@ -14,13 +14,16 @@ import io.zookit.wire.RelayNotice;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.Xid;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SessionRelayTest {
     private static final int TIMEOUT = 30_000;
+    private static final int SILENCE = 500;
     private static final int CHANGED = 3;
     private static final int NO_NODE = -101;
 
@@ -29,9 +32,13 @@ class SessionRelayTest {
     private final List<CloseCause> closes = new ArrayList<>();
     private final List<MoveCause> disconnects = new ArrayList<>();
     private long now;
-    private final SessionRelay relay = new SessionRelay(
-            new RelayOptions(100, 500, 200_000),
-            new RelayEffects() {
+    private final List<Integer> attempts = new ArrayList<>();
+    private final List<MoveCause> cancels = new ArrayList<>();
+    private byte[] connectFrame;
+    private int flags = RelayNotice.MOVABLE;
+    private final SessionRelay<Integer> relay = new SessionRelay<>(
+            new RelayOptions(100, SILENCE, 200_000),
+            new RelayEffects<>() {
                 @Override
                 public void sendToClient(byte[] frame) {
                     toClient.add(frame);
@@ -43,13 +50,40 @@ class SessionRelayTest {
                 }
 
                 @Override
-                public void connect() {
-                    toMember.clear();
-                }
+                public void memberUnresponsive() {}
 
                 @Override
                 public void disconnect(MoveCause cause) {
                     disconnects.add(cause);
+                }
+
+                /** Takes three members in turn. */
+                @Override
+                public Integer connect(Set<Integer> excluded) {
+                    int last = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1);
+                    Integer next = Stream.of(last % 3 + 1, (last + 1) % 3 + 1, last)
+                            .filter(member -> !excluded.contains(member))
+                            .findFirst()
+                            .orElse(null);
+                    if (next != null) {
+                        attempts.add(next);
+                    }
+                    return next;
+                }
+
+                @Override
+                public void sendToCandidate(byte[] frame) {
+                    connectFrame = frame;
+                }
+
+                @Override
+                public void cancel(MoveCause cause) {
+                    cancels.add(cause);
+                }
+
+                @Override
+                public void promote() {
+                    toMember.clear();
                 }
 
                 @Override
@@ -183,9 +217,11 @@ class SessionRelayTest {
         notice(Kind.LEAVE, 0);
         client(2, OpCode.SET_DATA);
         assertXids(toMember, 1);
-        assertEquals(List.of(), disconnects);
+        assertEquals(List.of(1), attempts);
         member(1, 11L, 0);
+        assertEquals(new RelayConnect.Move(11, 1, RelayNotice.MOVABLE, false, false), accept().move());
         assertEquals(List.of(MoveCause.MEMBER_LEAVING), disconnects);
+        assertXids(toMember, Xid.RELAY_RESUME, 2);
     }
 
     @Test
@@ -194,13 +230,178 @@ class SessionRelayTest {
         relay.tick(1_000);
         relay.memberReadPaused(false, 1_000);
         relay.tick(1_499);
+        assertEquals(List.of(1), attempts);
+        tickAt(1_500);
         assertEquals(List.of(), disconnects);
-        relay.tick(1_500);
+        assertTrue(accept().move().has(RelayConnect.Move.OPTIONAL));
         assertEquals(List.of(MoveCause.UNRESPONSIVE), disconnects);
     }
 
     @Test
-    void givesUpAfterAThirdOfTheSessionTimeout() {
+    void aLongFrameThatIsArrivingIsASignOfLife() {
+        relay.memberReceiving(SILENCE - 1);
+        tickAt(SILENCE);
+        assertEquals(List.of(1), attempts);
+    }
+
+    @Test
+    void leavesAMemberWhoseLeasesAreNotRenewed() {
+        flags |= RelayNotice.UNCONFIRMED;
+        now = SILENCE - 1;
+        notice(Kind.HEARTBEAT, 10);
+        tickAt(SILENCE);
+        assertEquals(List.of(1, 2), attempts);
+    }
+
+    @Test
+    void keepsASilentMemberForAsLongAsTheClientWaits() {
+        client(1, OpCode.SYNC);
+        while (now < TIMEOUT * 2 / 3) {
+            tickAt(relay.deadlineMillis());
+            relay.candidateConnected(now);
+        }
+        member(1, 10L, 0);
+        tickAt(relay.deadlineMillis());
+
+        assertXids(toClient, 1);
+        assertEquals(List.of(), closes);
+        assertEquals(List.of(), disconnects);
+        assertEquals(1, Collections.frequency(attempts, 1), "an attempt at the member would fence its connection");
+    }
+
+    @Test
+    void stopsSearchingWhenTheClientMustHaveGivenUp() {
+        client(1, OpCode.SYNC);
+        while (now < TIMEOUT) {
+            tickAt(relay.deadlineMillis());
+        }
+        int made = attempts.size();
+        while (now < 2 * TIMEOUT) {
+            tickAt(relay.deadlineMillis());
+        }
+        assertEquals(made, attempts.size());
+    }
+
+    @Test
+    void staysWithItsMemberWhenAllOthersRefuse() {
+        client(1, OpCode.SYNC);
+        tickAt(SILENCE);
+        refuse(Kind.LEAVE, RelayNotice.PERMANENT);
+        refuse(Kind.CLOSE, 0);
+        tickAt(10 * SILENCE);
+        tickAt(20 * SILENCE);
+        member(1, 10L, 0);
+
+        assertEquals(List.of(1, 2, 3), attempts);
+        assertXids(toClient, 1);
+        assertEquals(List.of(), closes);
+    }
+
+    @Test
+    void aFailedRebalanceCostsNothing() {
+        relay.move(now);
+        client(1, OpCode.SET_DATA);
+        assertXids(toMember);
+        refuse(Kind.LEAVE, 0);
+        assertXids(toMember, 1);
+        assertEquals(List.of(1, 2), attempts);
+        assertTrue(relay.isMovable());
+    }
+
+    @Test
+    void theMembersFramesWaitForTheCandidatesDecision() {
+        client(1, OpCode.SET_DATA);
+        tickAt(SILENCE);
+        relay.candidateConnected(now);
+        member(1, 11L, 0);
+        notice(Kind.LEAVE, 0);
+        relay.memberClosed(now);
+        assertXids(toClient);
+
+        candidate(0, TIMEOUT, 7L, "password", false);
+        member(1, 11L, 0);
+        assertXids(toClient, 1);
+        assertEquals(List.of(), closes);
+    }
+
+    @Test
+    void movesAgainIfAnAbandonedAttemptTakesEffect() {
+        tickAt(SILENCE);
+        relay.candidateConnected(now);
+        notice(Kind.HEARTBEAT, 12);
+        tickAt(relay.deadlineMillis());
+        assertEquals(List.of(MoveCause.REQUESTED), cancels);
+        assertTrue(relay.isMovable());
+
+        notice(Kind.LEAVE, 0);
+        relay.memberClosed(now);
+        assertEquals(new RelayConnect.Move(12, 2, RelayNotice.MOVABLE, false, false), accept().move());
+    }
+
+    @Test
+    void withoutAMemberAPermanentRefusalEndsTheSearchEarly() {
+        relay.memberClosed(now);
+        refuse(Kind.LEAVE, RelayNotice.PERMANENT);
+        while (closes.isEmpty()) {
+            tickAt(relay.deadlineMillis() - now < SILENCE ? relay.deadlineMillis() : now);
+            relay.candidateClosed(now);
+        }
+        assertEquals(1, Collections.frequency(attempts, 2));
+        assertTrue(attempts.contains(3) && now < SILENCE, () -> attempts + " in " + now + " ms");
+    }
+
+    @Test
+    void aNewPasswordReachesTheClientThroughItsOwnReconnect() {
+        relay.memberClosed(now);
+        relay.candidateConnected(now);
+        candidate(0, TIMEOUT, 7L, "another", false);
+        assertEquals(List.of(CloseCause.NOT_MOVABLE), closes);
+    }
+
+    @Test
+    void sendsAWriteBehindReadsThatAMemberCanRepeat() {
+        flags |= RelayNotice.REPLAYS_READS;
+        notice(Kind.HEARTBEAT, 10);
+        client(1, OpCode.GET_DATA, "/a", false);
+        client(2, OpCode.SET_DATA);
+        client(3, OpCode.EXISTS, "/b", true);
+        client(4, OpCode.DELETE);
+        client(5, OpCode.GET_DATA, "/zookeeper/config", false);
+        client(6, OpCode.CREATE);
+        assertXids(toMember, 1, 2, 3, 4, 5);
+
+        assertEquals(
+                new RelayConnect.Move(10, 1, flags | RelayConnect.Move.READS_BEFORE_WRITES, true, true),
+                crash().move());
+        assertXids(toMember, 1, 2, 3, 4, Xid.RELAY_RESUME, 5);
+    }
+
+    @Test
+    void keepsOnlyTheLatestRenewalAndHidesItsKey() {
+        for (int i = 0; i < 5_000; i++) {
+            client(Xid.AUTH, OpCode.AUTH, 0, "jwt", "token " + i);
+            member(Xid.AUTH, -77L, 0);
+        }
+        assertEquals(0, Frames.after(Integer.BYTES, toClient.get(0)).readLong());
+        crash();
+        assertArrayEquals(frame(Xid.AUTH, OpCode.AUTH, 0, "jwt", "token 4999"), toMember.get(0));
+        assertXids(toMember, Xid.AUTH, Xid.RELAY_RESUME);
+    }
+
+    @Test
+    void servesWithoutItsCopyOfTheWatches() {
+        call(0, OpCode.GET_DATA, "/a", true);
+        assertTrue(relay.releaseRetained("short of memory"));
+        assertEquals(0, relay.retainedBytes());
+        assertTrue(relay.isBoundToMember());
+        tickAt(SILENCE);
+        assertEquals(List.of(1), attempts);
+        assertNotMoved();
+    }
+
+    @Test
+    void withoutAMemberGivesUpAfterAThirdOfTheSessionTimeout() {
+        relay.memberClosed(now);
         while (closes.isEmpty()) {
             now = relay.deadlineMillis();
             relay.tick(now);
@@ -275,11 +476,25 @@ class SessionRelayTest {
     }
 
     private RelayConnect accept() {
-        relay.memberConnected(now);
-        JuteReader first = Frames.payload(toMember.remove(0));
+        relay.candidateConnected(now);
+        JuteReader first = Frames.payload(connectFrame);
         assertTrue(RelayConnect.isPrefix(ConnectRequest.read(first)));
-        member(0, TIMEOUT, 7L, "password", false);
+        candidate(0, TIMEOUT, 7L, "password", false);
         return RelayConnect.read(first);
+    }
+
+    private void refuse(Kind kind, int refusalFlags) {
+        relay.candidateConnected(now);
+        relay.candidateFrame(noticeFrame(kind, 0, refusalFlags), now);
+    }
+
+    private void tickAt(long millis) {
+        now = millis;
+        relay.tick(now);
+    }
+
+    private void candidate(Object... fields) {
+        relay.candidateFrame(frame(fields), now);
     }
 
     private void call(int error, OpCode operation, String path, Object argument) {
@@ -292,9 +507,13 @@ class SessionRelayTest {
     }
 
     private void notice(Kind kind, long zxid) {
+        relay.memberFrame(noticeFrame(kind, zxid, flags), now);
+    }
+
+    private static byte[] noticeFrame(Kind kind, long zxid, int noticeFlags) {
         JuteWriter writer = new JuteWriter(64);
-        new RelayNotice(kind, zxid, RelayNotice.MOVABLE, new byte[] {'x'}).write(writer);
-        relay.memberFrame(writer.toByteArray(), now);
+        new RelayNotice(kind, zxid, noticeFlags, new byte[] {'x'}).write(writer);
+        return writer.toByteArray();
     }
 
     private void client(Object... fields) {

@@ -48,13 +48,24 @@ public record RelayConnect(
      *
      * @param cursor the zxid up to which the relay has received all events and all responses to writes
      * @param attempt from 1 to {@link #ATTEMPT_MAX}, and higher than in each earlier frame of this relay
-     * @param flags the flags of the latest notice
+     * @param flags the flags of the latest notice, and those defined here
      * @param hasWatches whether the relay will restore watches
      * @param hasWrites whether the relay has sent writes whose responses it has not received
      */
     public record Move(long cursor, int attempt, int flags, boolean hasWatches, boolean hasWrites) {
         /** The highest attempt number. */
         public static final int ATTEMPT_MAX = 1 << 21;
+
+        /** The flag of a relay that will resend reads ahead of writes. */
+        public static final int READS_BEFORE_WRITES = 1 << 16;
+
+        /** The flag of a relay that still has its old connection, and prefers a refusal to a replay that may fail. */
+        public static final int OPTIONAL = 1 << 17;
+
+        /** Returns whether a flag is set. */
+        public boolean has(int flag) {
+            return (flags & flag) != 0;
+        }
     }
 
     /** Returns the cxid under which a relay's write is logged. The writes in flight must have different values. */

@@ -19,6 +19,15 @@ public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
     /** The flag of a connection that uses the extended form of multiRead. */
     public static final int EXTENDED_MULTI_READ = 2;
 
+    /** The flag of a member that can respond to a resent getData or exists with the state before a later write. */
+    public static final int REPLAYS_READS = 4;
+
+    /** The flag of a member whose leader has not confirmed its lease renewals for a while. */
+    public static final int UNCONFIRMED = 8;
+
+    /** The flag of a LEAVE that this member would also send for any later attempt from the same cursor. */
+    public static final int PERMANENT = 16;
+
     /** The type of a notice. */
     public enum Kind {
         /** The member is running. A relay treats unknown types like this one. */
@@ -51,6 +60,11 @@ public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
         JuteWriter frame = new JuteWriter(256);
         new RelayNotice(kind, 0, 0, reason.getBytes(StandardCharsets.UTF_8)).write(frame);
         return frame.toByteBuffer();
+    }
+
+    /** Returns whether a flag is set. */
+    public boolean has(int flag) {
+        return (flags & flag) != 0;
     }
 
     /** Returns the reason for a LEAVE or CLOSE, for log messages. */

@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.model.OpCode;
 import io.zookit.relay.CloseCause;
 import io.zookit.relay.MoveCause;
 import io.zookit.relay.RelayEffects;
@@ -14,18 +15,24 @@ import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the production {@link SessionRelay} for one client connection, on the client's machine. While faults are injected, it also starts planned
- * moves, and breaks the member connection between any two frames.
+ * moves, and breaks or stalls a connection between any two frames.
  */
-final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
+final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<SimulatedServer> {
     private static final RelayOptions OPTIONS = new RelayOptions(100, 300, 1 << 20);
     private static final int BREAK_PERCENT = 3;
     private static final int BREAK_AFTER_EVENT_PERCENT = 15;
+    private static final int STALL_PERCENT = 2;
+    private static final long STALL_MICROS_MAX = 900_000;
     private static final int UNTRUSTED_PERCENT = 10;
 
     private final World world;
@@ -34,12 +41,13 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     private final int number;
     private final Connection<ClientFrame> client;
     private final ClientCodec codec = new ClientCodec();
-    private final SessionRelay relay;
+    private final SessionRelay<SimulatedServer> relay;
     private final long openedMicros;
     private long acceptedMicros = Long.MAX_VALUE;
     private long nextTickMillis = Long.MAX_VALUE;
     private @Nullable MemberLink member;
-    private boolean superseded;
+    private @Nullable MemberLink candidate;
+    private boolean closesSession;
     private boolean closed;
 
     SimulatedGateway(World world, RandomStream chance, int machine, int number, Connection<ClientFrame> client) {
@@ -49,7 +57,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
         this.number = number;
         this.client = client;
         InetSocketAddress address = Access.address(number);
-        relay = new SessionRelay(
+        relay = new SessionRelay<>(
                 OPTIONS,
                 this,
                 new ForwardedClient(address.getAddress().getAddress(), address.getPort(), false, List.of()));
@@ -58,7 +66,10 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
 
     @Override
     public void received(ClientFrame frame) {
-        takeFrames(ByteBuffer.wrap(codec.request(frame)), each -> relay.clientFrame(each, now()));
+        takeFrames(ByteBuffer.wrap(codec.request(frame)), each -> {
+            closesSession |= ByteBuffer.wrap(each).getInt(2 * Integer.BYTES) == OpCode.CLOSE_SESSION.code();
+            relay.clientFrame(each, now());
+        });
         scheduleTick();
     }
 
@@ -66,12 +77,13 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     public void closed() {
         closed = true;
         disconnect(MoveCause.REQUESTED);
+        cancel(MoveCause.REQUESTED);
     }
 
     @Override
     public void sendToClient(byte[] frame) {
         if (relay.sessionId() != 0 && !relay.isServing()) {
-            world.trace(100 + number, isEvent(frame) ? "gateway replays event" : "gateway replays write", 0, 0);
+            world.trace(100 + number, isEvent(frame) ? "gateway replays event" : "gateway replays response", 0, 0);
         }
         if (ClientLink.decodesResponses(number)) {
             client.send(false, new ClientFrame.Raw(frame));
@@ -82,50 +94,87 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
 
     @Override
     public void sendToMember(byte[] frame) {
-        if (member != null) {
-            member.connection.send(true, new ClientFrame.Raw(frame));
+        send(member, frame);
+    }
+
+    @Override
+    public void sendToCandidate(byte[] frame) {
+        send(candidate, frame);
+    }
+
+    private static void send(@Nullable MemberLink link, byte[] frame) {
+        if (link != null && !link.ended) {
+            link.connection.send(true, new ClientFrame.Raw(frame));
         }
     }
 
     @Override
-    public void connect() {
-        SimulatedServer server = chance.of(world.servers);
+    public void memberUnresponsive() {}
+
+    @Override
+    public @Nullable SimulatedServer connect(Set<SimulatedServer> excluded) {
+        List<SimulatedServer> servers =
+                world.servers.stream().filter(each -> !excluded.contains(each)).toList();
+        if (servers.isEmpty()) {
+            return null;
+        }
+        SimulatedServer server = chance.of(servers);
         boolean untrusted = GatewayScenario.hasUntrustedGateway(world.options)
                 && !world.healed
                 && chance.percent(UNTRUSTED_PERCENT);
         int source = untrusted ? GatewayScenario.UNTRUSTED : GatewayScenario.TRUSTED;
         MemberLink link = new MemberLink(world.network.connect(machine, server.machine()), untrusted);
-        member = link;
+        candidate = link;
         link.connection.setDialerEndpoint(link);
-        superseded = world.gateways.isSuperseded(relay.sessionId(), acceptedMicros);
+        link.superseded = world.gateways.isSuperseded(relay.sessionId(), acceptedMicros);
         world.trace(100 + number, "gateway connects", server.id(), relay.sessionId());
         world.agenda.in(world.network.latencyMicros(machine, server.machine()), () -> {
             ServerProcess process = server.process();
             if (process == null) {
                 link.closed();
-            } else if (member == link && !world.network.isBlocked(machine, server.machine())) {
+            } else if (candidate == link && !world.network.isBlocked(machine, server.machine())) {
                 process.enter(() -> process.replica().accept(source, link.connection));
-                relay.memberConnected(now());
+                relay.candidateConnected(now());
                 scheduleTick();
             }
         });
+        return server;
     }
 
     @Override
     public void disconnect(MoveCause cause) {
-        if (member != null && cause != MoveCause.REQUESTED && !world.healed && chance.coin()) {
-            member.connection.abandon();
-        } else if (member != null) {
-            member.connection.close(true);
-        }
+        end(member, cause);
         member = null;
+    }
+
+    @Override
+    public void cancel(MoveCause cause) {
+        if (candidate != null && member != null) {
+            world.trace(100 + number, "gateway stays", relay.sessionId(), 0);
+        }
+        end(candidate, cause);
+        candidate = null;
+    }
+
+    private void end(@Nullable MemberLink link, MoveCause cause) {
+        if (link != null && cause != MoveCause.REQUESTED && !world.healed && chance.coin()) {
+            link.connection.abandon();
+        } else if (link != null) {
+            link.connection.close(true);
+        }
+    }
+
+    @Override
+    public void promote() {
+        member = candidate;
+        candidate = null;
     }
 
     @Override
     public void moved(MoveCause cause, long pauseMillis) {
         world.trace(100 + number, "gateway moved " + cause, relay.sessionId(), pauseMillis);
         // An Apache leader does not log reconnects.
-        if (superseded && !world.deployment.isMixed()) {
+        if (Objects.requireNonNull(member).superseded && !world.deployment.isMixed()) {
             throw GatewayScenario.violation(number, "has taken the session back from a later connection");
         }
     }
@@ -135,6 +184,9 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
         world.trace(100 + number, "gateway closed " + cause, relay.sessionId(), 0);
         if (cause == CloseCause.PROTOCOL_ERROR) {
             throw GatewayScenario.violation(number, "has received an " + relay.closeDetail());
+        }
+        if (member != null && !member.ended && !member.mayEndSession) {
+            throw GatewayScenario.violation(number, "has given up a usable connection: " + relay.closeDetail());
         }
         client.close(false);
         closed();
@@ -181,7 +233,15 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
     private final class MemberLink implements Endpoint<ClientFrame> {
         private final Connection<ClientFrame> connection;
         private final boolean untrusted;
+        private final Queue<byte[]> frames = new ArrayDeque<>();
         private ByteBuffer input = ByteBuffer.allocate(0);
+        private boolean stalled;
+        private boolean closedByPeer;
+        private boolean ended;
+        private boolean superseded;
+
+        /** Whether the member has sent something after which a direct connection would end too. */
+        private boolean mayEndSession;
 
         MemberLink(Connection<ClientFrame> connection, boolean untrusted) {
             this.untrusted = untrusted;
@@ -195,38 +255,76 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects {
                     .put(input)
                     .put(bytes)
                     .flip();
-            takeFrames(input, this::pass);
+            takeFrames(input, frames::add);
+            deliver();
+        }
+
+        @Override
+        public void closed() {
+            closedByPeer = true;
+            deliver();
+        }
+
+        private boolean isUsed() {
+            return !ended && (member == this || candidate == this);
+        }
+
+        private void deliver() {
+            while (!stalled && !frames.isEmpty() && isUsed()) {
+                pass(frames.remove());
+            }
+            if (!stalled && closedByPeer) {
+                breakOff();
+            }
             scheduleTick();
         }
 
         private void pass(byte[] frame) {
-            if (member != this) {
-                return;
-            }
             RelayNotice.Kind notice = noticeKind(frame);
             if (untrusted && notice == null) {
                 throw GatewayScenario.violation(number, "is not trusted, but has forwarded its client");
             }
-            relay.memberFrame(frame, now());
-            if (notice == RelayNotice.Kind.CLOSE && !closed) {
-                throw GatewayScenario.violation(number, "has hidden a deliberate close");
+            if (member == this) {
+                boolean mayDefer = candidate != null;
+                mayEndSession |= notice == RelayNotice.Kind.CLOSE || (notice == null && closesSession);
+                relay.memberFrame(frame, now());
+                if (notice == RelayNotice.Kind.CLOSE && !mayDefer && !closed) {
+                    throw GatewayScenario.violation(number, "has hidden a deliberate close");
+                }
+            } else {
+                relay.candidateFrame(frame, now());
             }
             if (relay.sessionId() != 0 && acceptedMicros == Long.MAX_VALUE) {
                 acceptedMicros = world.agenda.nowMicros();
                 world.gateways.accepted(relay.sessionId(), openedMicros);
             }
-            if (!world.healed && chance.percent(isEvent(frame) ? BREAK_AFTER_EVENT_PERCENT : BREAK_PERCENT)) {
-                closed();
-            } else if (!world.healed && chance.percent(1)) {
+            if (!world.healed && !closed) {
+                injectFault(frame);
+            }
+        }
+
+        private void injectFault(byte[] frame) {
+            if (chance.percent(isEvent(frame) ? BREAK_AFTER_EVENT_PERCENT : BREAK_PERCENT)) {
+                breakOff();
+            } else if (chance.percent(STALL_PERCENT)) {
+                stalled = true;
+                world.agenda.in(chance.between(1, STALL_MICROS_MAX), () -> {
+                    stalled = false;
+                    deliver();
+                });
+            } else if (chance.percent(1)) {
                 relay.move(now());
             }
         }
 
-        @Override
-        public void closed() {
-            if (member == this) {
-                relay.memberClosed(now());
-                scheduleTick();
+        private void breakOff() {
+            if (isUsed()) {
+                ended = true;
+                if (member == this) {
+                    relay.memberClosed(now());
+                } else {
+                    relay.candidateClosed(now());
+                }
             }
         }
     }

@@ -27,7 +27,13 @@ class GatewaySimulationTest {
         }
         // In this run, a gateway tries a member that lacks the Keeper plugin.
         Simulation.run(SimulationOptions.of(400_000_108, STEPS));
-        for (String event : List.of("moved CONNECTION_LOST", "moved REQUESTED", "replays event", "replays write")) {
+        for (String event : List.of(
+                "moved CONNECTION_LOST",
+                "moved REQUESTED",
+                "moved UNRESPONSIVE",
+                "stays",
+                "replays event",
+                "replays response")) {
             assertTrue(counts.getOrDefault("gateway " + event, 0L) >= SEEDS, () -> event + " is too rare: " + counts);
         }
     }

@@ -15,8 +15,8 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One client connection. Selects an {@link Upstream} from the first bytes, and controls the flow in both directions. */
@@ -34,9 +34,9 @@ final class ClientHandler implements ByteReceiver {
     private final Connection connection;
     private final long openedMillis;
     private @Nullable Upstream upstream;
-    private @Nullable MemberLink link;
     private long closedMillis = -1;
-    private long chargedBytes;
+    private long bufferedBytes;
+    private long retainedBytes;
     private boolean paused;
     private boolean closing;
     private boolean released;
@@ -127,26 +127,24 @@ final class ClientHandler implements ByteReceiver {
     }
 
     private void proxy(boolean command) {
-        upstream = new PlainProxy(gateway, this, command);
-        connect(command ? 0 : gateway.nextNumber(), usesPlainMembers());
-    }
-
-    /** Starts to connect to the best member, or closes the client's connection if there is no candidate. */
-    void connect(int number, boolean plain) {
-        Optional<MemberTable.Member> member = gateway.members().choose(number, plain, gateway.nowMillis());
-        if (closedMillis >= 0) {
-            close();
-        } else if (member.isEmpty()) {
+        Optional<MemberTable.Member> member = gateway.members()
+                .choose(command ? 0 : gateway.nextNumber(), usesPlainMembers(), Set.of(), gateway.nowMillis());
+        if (member.isEmpty()) {
             close(CloseCause.NO_MEMBER, "no usable member is known");
-        } else if (upstream != null) {
-            link = new MemberLink(member.get(), this, upstream);
-            link.connect(gateway.transport(), gateway.options().memberTls());
+        } else {
+            PlainProxy proxy = new PlainProxy(gateway, this, member.get(), command);
+            upstream = proxy;
+            proxy.connect();
         }
     }
 
-    /** Returns the latest member connection. Call only after {@link #connect} has started one. */
-    MemberLink link() {
-        return Objects.requireNonNull(link);
+    private List<MemberLink> links() {
+        return upstream == null ? List.of() : upstream.links();
+    }
+
+    /** Returns whether the client has closed its connection. */
+    boolean isGone() {
+        return closedMillis >= 0;
     }
 
     void send(ByteBuffer bytes) {
@@ -162,7 +160,7 @@ final class ClientHandler implements ByteReceiver {
     }
 
     private int windowBytes() {
-        return gateway.isMemoryLow() ? LOW_MEMORY_WINDOW_BYTES : WINDOW_BYTES;
+        return gateway.memory().isLow() ? LOW_MEMORY_WINDOW_BYTES : WINDOW_BYTES;
     }
 
     @Override
@@ -173,25 +171,51 @@ final class ClientHandler implements ByteReceiver {
     /** Updates the memory account, and resumes reading where buffers have drained. */
     void updateFlow() {
         charge();
-        gateway.enforceMemoryLimit();
+        gateway.memory().enforceLimits();
         if (paused && upstream != null && upstream.acceptsRequests(windowBytes())) {
             paused = false;
             connection.resumeReading();
         }
-        if (link != null && !isSlow()) {
-            link.resumeReading();
+        if (!isSlow()) {
+            links().forEach(MemberLink::resumeReading);
         }
     }
 
     void charge() {
-        long held = (upstream == null ? 0 : upstream.heldBytes()) + (link == null ? 0 : link.pendingBytes());
-        long bytes = released ? 0 : held + connection.pendingBytes();
-        gateway.addBytes(bytes - chargedBytes);
-        chargedBytes = bytes;
+        long buffered = released ? 0 : connection.pendingBytes();
+        long retained = 0;
+        if (upstream != null) {
+            buffered += upstream.requestBytes();
+            retained = upstream.retainedBytes();
+            for (MemberLink link : upstream.links()) {
+                buffered += link.pendingBytes();
+            }
+        }
+        gateway.memory().add(buffered - bufferedBytes, retained - retainedBytes);
+        bufferedBytes = buffered;
+        retainedBytes = retained;
     }
 
-    long chargedBytes() {
-        return chargedBytes;
+    long bufferedBytes() {
+        return bufferedBytes;
+    }
+
+    long retainedBytes() {
+        return retainedBytes;
+    }
+
+    /** Gives up the ability to move the session, to free memory. */
+    void releaseRetained() {
+        if (upstream != null) {
+            upstream.releaseRetained();
+            charge();
+        }
+    }
+
+    void count(GatewayMetrics.Census census, long now) {
+        if (upstream != null) {
+            upstream.count(census, now);
+        }
     }
 
     void tick(long now) {
@@ -209,11 +233,11 @@ final class ClientHandler implements ByteReceiver {
 
     /** Closes both connections and frees their memory immediately. */
     void evict() {
-        close("memory_limit", "it holds " + chargedBytes + " bytes, and the buffers are full. Increase the heap");
+        links().forEach(link -> link.close(false));
+        close(
+                "memory_limit",
+                "it holds " + (bufferedBytes + retainedBytes) + " bytes, and the buffers are full. Increase the heap");
         connection.abort();
-        if (link != null) {
-            link.close(false);
-        }
         released = true;
         charge();
     }
@@ -233,12 +257,11 @@ final class ClientHandler implements ByteReceiver {
     /** Closes both connections after their pending output. */
     void close() {
         closing = true;
+        List<MemberLink> links = links();
         upstream = null;
         connection.close();
-        if (link != null) {
-            // Output is not charged once the client is gone, so a large backlog is discarded.
-            link.close(link.pendingBytes() <= FLUSHED_BYTES_MAX);
-        }
+        // Output is not charged once the client is gone, so a large backlog is discarded.
+        links.forEach(link -> link.close(link.pendingBytes() <= FLUSHED_BYTES_MAX));
     }
 
     @Override

@@ -5,8 +5,6 @@ import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.ConnectionHandler;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.spi.transport.Transport;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,20 +24,19 @@ final class Gateway implements ConnectionHandler {
 
     private final GatewayOptions options;
     private final Transport transport;
-    private final long bytesMax;
     private final long startNanos = System.nanoTime();
     private final MemberTable members = new MemberTable();
     private final GatewayMetrics metrics = new GatewayMetrics();
     private final Set<ClientHandler> clients = new LinkedHashSet<>();
     private final Map<String, Long> nextWarningMillis = new HashMap<>();
+    private final GatewayMemory memory;
     private int nextNumber = new SplittableRandom().nextInt();
-    private long bytes;
 
     /** @param bytesMax the limit on the requests, responses, watches and credentials that all connections hold */
     Gateway(GatewayOptions options, Transport transport, long bytesMax) {
         this.options = options;
         this.transport = transport;
-        this.bytesMax = bytesMax;
+        this.memory = new GatewayMemory(clients, bytesMax);
     }
 
     GatewayOptions options() {
@@ -58,8 +55,12 @@ final class Gateway implements ConnectionHandler {
         return metrics;
     }
 
-    long bytesMax() {
-        return bytesMax;
+    GatewayMemory memory() {
+        return memory;
+    }
+
+    long responseBytesMax() {
+        return memory.bytesMax() / 2;
     }
 
     long nowMillis() {
@@ -100,33 +101,14 @@ final class Gateway implements ConnectionHandler {
                 .log("Closing the connection from {}: {}", peer.remoteAddress(), reason);
     }
 
-    void addBytes(long change) {
-        bytes += change;
-    }
-
-    /** Returns whether connections should buffer as little as possible. */
-    boolean isMemoryLow() {
-        return bytes > bytesMax / 2;
-    }
-
-    /** Closes the largest connections while the memory limit is exceeded. */
-    void enforceMemoryLimit() {
-        if (bytes > bytesMax) {
-            // Output may have been written since it was charged.
-            clients.forEach(ClientHandler::charge);
-        }
-        while (bytes > bytesMax) {
-            Collections.max(clients, Comparator.comparingLong(ClientHandler::chargedBytes))
-                    .evict();
-        }
-    }
-
     /** Handles the deadlines up to a time; see {@link Ticker}. */
     void tick(long dueMillis) {
         clients.removeIf(client -> client.finish(dueMillis));
         clients.forEach(client -> tick(client, dueMillis));
         long available = members.serving(false) + (options.allowPlainProxy() ? members.serving(true) : 0);
-        metrics.publish(clients.size(), bytes, available, members.all());
+        GatewayMetrics.Census census = new GatewayMetrics.Census();
+        clients.forEach(client -> client.count(census, dueMillis));
+        metrics.publish(clients.size(), memory, available, members.all(), census);
     }
 
     private static void tick(ClientHandler client, long now) {

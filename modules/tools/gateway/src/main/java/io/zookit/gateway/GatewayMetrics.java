@@ -24,12 +24,33 @@ import java.util.stream.Stream;
 final class GatewayMetrics implements WatchedServer {
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private record Gauges(long nanos, int connections, long bytes, long available, Map<Endpoint, Integer> sessions) {}
+    private record Gauges(
+            long nanos,
+            int connections,
+            long bytes,
+            long bytesMax,
+            long available,
+            Map<Endpoint, Integer> sessions,
+            Census census) {}
+
+    /** The states of all sessions at one time. It does not change once it is published. */
+    static final class Census {
+        private int unmovable;
+        private int paused;
+        private long longestPauseMillis;
+
+        void add(boolean isUnmovable, long pauseMillis) {
+            unmovable += isUnmovable ? 1 : 0;
+            paused += pauseMillis > 0 ? 1 : 0;
+            longestPauseMillis = Math.max(longestPauseMillis, pauseMillis);
+        }
+    }
 
     private final Map<String, Long> moves = new ConcurrentSkipListMap<>();
     private final Map<String, Long> disconnects = new ConcurrentSkipListMap<>();
     private final LongAdder requests = new LongAdder();
-    private volatile Gauges gauges = new Gauges(System.nanoTime(), 0, 0, 0, Map.of());
+    private final LongAdder pauseMillis = new LongAdder();
+    private volatile Gauges gauges = new Gauges(System.nanoTime(), 0, 0, 0, 0, Map.of(), new Census());
 
     GatewayMetrics() {
         // A rate over a counter misses its first increment unless the counter starts at zero.
@@ -46,7 +67,8 @@ final class GatewayMetrics implements WatchedServer {
         requests.increment();
     }
 
-    void moved(MoveCause cause) {
+    void moved(MoveCause cause, long millis) {
+        pauseMillis.add(millis);
         moves.merge(label(cause), 1L, Long::sum);
     }
 
@@ -54,10 +76,12 @@ final class GatewayMetrics implements WatchedServer {
         disconnects.merge(cause, 1L, Long::sum);
     }
 
-    void publish(int connections, long bytes, long available, List<MemberTable.Member> members) {
+    void publish(
+            int connections, GatewayMemory memory, long available, List<MemberTable.Member> members, Census census) {
         Map<Endpoint, Integer> sessions = new LinkedHashMap<>();
         members.forEach(member -> sessions.merge(member.report().endpoint(), member.connections(), Integer::sum));
-        gauges = new Gauges(System.nanoTime(), connections, bytes, available, sessions);
+        gauges = new Gauges(
+                System.nanoTime(), connections, memory.bytes(), memory.bytesMax(), available, sessions, census);
     }
 
     @Override
@@ -66,6 +90,27 @@ final class GatewayMetrics implements WatchedServer {
         return List.of(
                 single("gateway_connections", Metric.Type.GAUGE, "Open client connections.", now.connections()),
                 single("gateway_buffered_bytes", Metric.Type.GAUGE, "Memory that the connections hold.", now.bytes()),
+                single("gateway_buffered_bytes_limit", Metric.Type.GAUGE, "The limit on that memory.", now.bytesMax()),
+                single(
+                        "gateway_unmovable_sessions",
+                        Metric.Type.GAUGE,
+                        "Sessions that cannot be moved.",
+                        now.census().unmovable),
+                single(
+                        "gateway_paused_sessions",
+                        Metric.Type.GAUGE,
+                        "Sessions that wait for a move.",
+                        now.census().paused),
+                single(
+                        "gateway_longest_pause_seconds",
+                        Metric.Type.GAUGE,
+                        "The longest wait of those sessions so far.",
+                        now.census().longestPauseMillis / 1e3),
+                single(
+                        "gateway_pause_seconds_total",
+                        Metric.Type.COUNTER,
+                        "The duration of the completed moves.",
+                        pauseMillis.sum() / 1e3),
                 single("gateway_members_available", Metric.Type.GAUGE, "Usable members that serve.", now.available()),
                 single("gateway_requests_total", Metric.Type.COUNTER, "Requests from clients.", requests.sum()),
                 labeled("gateway_sessions", Metric.Type.GAUGE, "Connections to each member.", "member", now.sessions()),

@@ -42,7 +42,7 @@ final class MemberLink implements ByteReceiver {
             opened.abort();
         } else {
             connection = opened;
-            upstream.memberConnected();
+            upstream.memberConnected(this);
             client.updateFlow();
         }
         return this;
@@ -57,7 +57,7 @@ final class MemberLink implements ByteReceiver {
     }
 
     void send(ByteBuffer bytes) {
-        if (connection != null) {
+        if (upstream != null && connection != null) {
             connection.send(bytes);
         }
     }
@@ -69,20 +69,17 @@ final class MemberLink implements ByteReceiver {
     @Override
     public boolean received(ByteBuffer bytes) {
         if (upstream != null) {
-            upstream.fromMember(bytes);
+            upstream.fromMember(this, bytes);
             client.updateFlow();
         }
-        if (upstream != null && client.isSlow()) {
-            paused = true;
-            upstream.memberReadPaused(true);
-        }
+        paused = upstream != null && client.isSlow() && upstream.pauseReading(this);
         return !paused;
     }
 
     void resumeReading() {
         if (paused && upstream != null && connection != null) {
             paused = false;
-            upstream.memberReadPaused(false);
+            upstream.readingResumed(this);
             connection.resumeReading();
         }
     }
@@ -97,7 +94,7 @@ final class MemberLink implements ByteReceiver {
         Upstream listener = upstream;
         if (listener != null) {
             close(false);
-            listener.memberClosed();
+            listener.memberClosed(this);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,11 +17,15 @@ final class MemberTable {
     /** An attempt at a frozen member costs a timeout, so members that refuse quickly are retried first. */
     private static final int UNRESPONSIVE_MILLIS = 4_000;
 
+    /** A member that is cut off from its leader reports that it serves until {@code syncLimit} has passed. */
+    private static final int SUSPECTED_MILLIS = 20_000;
+
     /** One member. */
     static final class Member {
         private MemberMonitor.Report report;
         private int goodReports;
         private long avoidUntilMillis = Long.MIN_VALUE;
+        private long suspectedUntilMillis = Long.MIN_VALUE;
         private int connections;
 
         private Member(MemberMonitor.Report report) {
@@ -42,7 +47,12 @@ final class MemberTable {
         /** Makes this member the last choice for a while. */
         void failed(boolean unresponsive, long now) {
             goodReports = 0;
-            avoidUntilMillis = now + (unresponsive ? UNRESPONSIVE_MILLIS : FAILED_MILLIS);
+            avoidUntilMillis = Math.max(avoidUntilMillis, now + (unresponsive ? UNRESPONSIVE_MILLIS : FAILED_MILLIS));
+            suspectedUntilMillis = unresponsive ? now + SUSPECTED_MILLIS : suspectedUntilMillis;
+        }
+
+        private boolean isSuspected(long now) {
+            return now < suspectedUntilMillis;
         }
     }
 
@@ -77,12 +87,14 @@ final class MemberTable {
     }
 
     /** Returns the best member of one kind. Members that did not serve remain candidates, because a report may be outdated. */
-    Optional<Member> choose(int number, boolean plain, long now) {
+    Optional<Member> choose(int number, boolean plain, Set<Member> excluded, long now) {
         return members.stream()
                 .filter(member -> member.report.plain() == plain
+                        && !excluded.contains(member)
                         && !member.report.address().isUnresolved())
                 .min(Comparator.<Member>comparingLong(member -> Math.max(now, member.avoidUntilMillis))
                         .thenComparing(member -> !member.report.serving())
+                        .thenComparing(member -> member.isSuspected(now))
                         .thenComparing(member -> member != home(number))
                         .thenComparingInt(Member::connections)
                         // Spread the sessions of many small gateways.
@@ -91,11 +103,14 @@ final class MemberTable {
     }
 
     /** Returns whether a session should leave a working member, because that member was removed or the session's home is back. */
-    boolean shouldLeave(int number, Member current) {
+    boolean shouldLeave(int number, Member current, long now) {
         // A member without gateway support may be the leader, under which a move disconnects the client.
         return serving(false) > 0
                 && (!members.contains(current)
-                        || (serving(true) == 0 && current != home(number) && home(number).goodReports >= 2));
+                        || (serving(true) == 0
+                                && current != home(number)
+                                && home(number).goodReports >= 2
+                                && !home(number).isSuspected(now)));
     }
 
     private Member home(int number) {

@@ -2,6 +2,7 @@ package io.zookit.gateway;
 
 import io.zookit.relay.CloseCause;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** Passes bytes through unchanged, for a four-letter command or for a session on a server without gateway support. */
 final class PlainProxy implements Upstream {
@@ -11,27 +12,38 @@ final class PlainProxy implements Upstream {
     private final ClientHandler client;
     private final boolean command;
     private final long startMillis;
+    private final MemberLink link;
     private boolean sent;
     private boolean responded;
 
-    PlainProxy(Gateway gateway, ClientHandler client, boolean command) {
+    PlainProxy(Gateway gateway, ClientHandler client, MemberTable.Member member, boolean command) {
         this.gateway = gateway;
         this.client = client;
         this.command = command;
         this.startMillis = gateway.nowMillis();
+        this.link = new MemberLink(member, client, this);
+    }
+
+    void connect() {
+        link.connect(gateway.transport(), gateway.options().memberTls());
+    }
+
+    @Override
+    public List<MemberLink> links() {
+        return List.of(link);
     }
 
     @Override
     public void fromClient(ByteBuffer bytes) {
-        if (client.link().isOpen()) {
-            client.link().send(bytes);
+        if (link.isOpen()) {
+            link.send(bytes);
             bytes.position(bytes.limit());
             sent = true;
         }
     }
 
     @Override
-    public void fromMember(ByteBuffer bytes) {
+    public void fromMember(MemberLink from, ByteBuffer bytes) {
         client.send(bytes);
         bytes.position(bytes.limit());
         responded = true;
@@ -40,26 +52,26 @@ final class PlainProxy implements Upstream {
     @Override
     public boolean acceptsRequests(long bytesMax) {
         // Pausing after a command keeps the connection open if the client shuts down its output.
-        return client.link().isOpen() && !(command && sent) && client.link().pendingBytes() <= bytesMax;
+        return link.isOpen() && !(command && sent) && link.pendingBytes() <= bytesMax;
     }
 
     @Override
-    public void memberConnected() {}
+    public void memberConnected(MemberLink connected) {}
 
     @Override
-    public void memberClosed() {
+    public void memberClosed(MemberLink closed) {
         if (responded || command) {
             client.close();
         } else {
-            client.link().member().failed(false, gateway.nowMillis());
-            client.close(CloseCause.NO_MEMBER, client.link().member().report().endpoint() + " did not respond");
+            link.member().failed(false, gateway.nowMillis());
+            client.close(CloseCause.NO_MEMBER, link.member().report().endpoint() + " did not respond");
         }
     }
 
     @Override
     public void tick(long now) {
         if (!responded && now - startMillis > RESPONSE_TIMEOUT_MILLIS) {
-            memberClosed();
+            memberClosed(link);
         }
     }
 }

@@ -1,32 +1,56 @@
 package io.zookit.gateway;
 
+import io.zookit.gateway.MemberTable.Member;
 import io.zookit.relay.CloseCause;
 import io.zookit.relay.MoveCause;
 import io.zookit.relay.RelayEffects;
 import io.zookit.relay.SessionRelay;
-import io.zookit.wire.Endpoint;
 import io.zookit.wire.RelayConnect;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Splits both byte streams into frames for a {@link SessionRelay}, and performs its effects. */
-final class RelayedSession implements Upstream, RelayEffects {
+/** Splits the byte streams into frames for a {@link SessionRelay}, and performs its effects. */
+final class RelayedSession implements Upstream, RelayEffects<Member> {
     private static final Logger LOG = LoggerFactory.getLogger(RelayedSession.class);
 
     private final Gateway gateway;
     private final ClientHandler client;
-    private final SessionRelay relay;
+    private final SessionRelay<Member> relay;
     private final int number;
     private final int requestBytesMax;
+    private @Nullable MemberLink link;
+    private @Nullable MemberLink candidate;
+    private List<MemberLink> links = List.of();
+
+    /** The member for the next attempt, if a login needs a particular one. */
+    private @Nullable Member required;
 
     RelayedSession(Gateway gateway, ClientHandler client, RelayConnect.@Nullable ForwardedClient forwarded) {
         this.gateway = gateway;
         this.client = client;
         this.number = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
-        this.relay = new SessionRelay(gateway.options().relay(), this, forwarded);
+        this.relay = new SessionRelay<>(gateway.options().relay(), this, forwarded);
+    }
+
+    @Override
+    public List<MemberLink> links() {
+        return links;
+    }
+
+    private void links(@Nullable MemberLink newLink, @Nullable MemberLink newCandidate) {
+        link = newLink;
+        candidate = newCandidate;
+        if (newLink == null) {
+            links = newCandidate == null ? List.of() : List.of(newCandidate);
+        } else {
+            links = newCandidate == null ? List.of(newLink) : List.of(newLink, newCandidate);
+        }
     }
 
     @Override
@@ -34,16 +58,31 @@ final class RelayedSession implements Upstream, RelayEffects {
         long now = gateway.nowMillis();
         while (client.isOpen() && hasFrame(bytes, requestBytesMax, "a request exceeds the gateway's jute.maxbuffer")) {
             gateway.metrics().requested();
-            relay.clientFrame(nextFrame(bytes), now);
+            byte[] frame = nextFrame(bytes);
+            Member named =
+                    KerberosRouting.target(frame, gateway.members().all()).orElse(null);
+            if (named != null && link != null && named != link.member()) {
+                required = named;
+                relay.move(now);
+                required = null;
+            }
+            relay.clientFrame(frame, now);
         }
     }
 
     @Override
-    public void fromMember(ByteBuffer bytes) {
+    public void fromMember(MemberLink from, ByteBuffer bytes) {
         long now = gateway.nowMillis();
-        MemberLink link = client.link();
-        while (link.isOpen() && hasFrame(bytes, gateway.bytesMax() / 2, "a response exceeds an eighth of the heap")) {
-            relay.memberFrame(nextFrame(bytes), now);
+        while (from.isOpen()
+                && hasFrame(bytes, gateway.responseBytesMax(), "a response exceeds an eighth of the heap")) {
+            if (from == link) {
+                relay.memberFrame(nextFrame(bytes), now);
+            } else {
+                relay.candidateFrame(nextFrame(bytes), now);
+            }
+        }
+        if (from == link && bytes.hasRemaining()) {
+            relay.memberReceiving(now);
         }
     }
 
@@ -66,20 +105,30 @@ final class RelayedSession implements Upstream, RelayEffects {
     }
 
     @Override
-    public void memberConnected() {
-        // The previous connection may have ended while it was paused.
-        memberReadPaused(false);
-        relay.memberConnected(gateway.nowMillis());
+    public void memberConnected(MemberLink connected) {
+        relay.candidateConnected(gateway.nowMillis());
     }
 
     @Override
-    public void memberClosed() {
-        relay.memberClosed(gateway.nowMillis());
+    public void memberClosed(MemberLink closed) {
+        if (closed == link) {
+            relay.memberClosed(gateway.nowMillis());
+        } else {
+            relay.candidateClosed(gateway.nowMillis());
+        }
     }
 
     @Override
-    public void memberReadPaused(boolean paused) {
-        relay.memberReadPaused(paused, gateway.nowMillis());
+    public boolean pauseReading(MemberLink from) {
+        if (from == link) {
+            relay.memberReadPaused(true, gateway.nowMillis());
+        }
+        return from == link;
+    }
+
+    @Override
+    public void readingResumed(MemberLink from) {
+        relay.memberReadPaused(false, gateway.nowMillis());
     }
 
     @Override
@@ -91,11 +140,11 @@ final class RelayedSession implements Upstream, RelayEffects {
 
     @Override
     public boolean rebalance() {
-        boolean moves = relay.isMovable()
-                && !client.isSlow()
-                && gateway.members().shouldLeave(number, client.link().member());
+        long now = gateway.nowMillis();
+        boolean moves =
+                relay.isMovable() && !client.isSlow() && gateway.members().shouldLeave(number, link().member(), now);
         if (moves) {
-            relay.move(gateway.nowMillis());
+            relay.move(now);
         }
         return moves;
     }
@@ -111,9 +160,33 @@ final class RelayedSession implements Upstream, RelayEffects {
     }
 
     @Override
-    public long heldBytes() {
-        return relay.requestBytes() + relay.retainedBytes();
+    public long requestBytes() {
+        return relay.requestBytes();
     }
+
+    @Override
+    public long retainedBytes() {
+        return relay.retainedBytes();
+    }
+
+    @Override
+    public void releaseRetained() {
+        long bytes = relay.retainedBytes();
+        if (relay.releaseRetained("the gateway was short of memory")) {
+            LOG.warn(
+                    "Session 0x{} can no longer be moved: its watches and credentials took {} bytes, and the gateway"
+                            + " is short of memory. Increase the heap",
+                    sessionId(),
+                    bytes);
+        }
+    }
+
+    @Override
+    public void count(GatewayMetrics.Census census, long now) {
+        census.add(relay.isBoundToMember(), relay.pauseMillis(now));
+    }
+
+    // ---- the relay's effects
 
     @Override
     public void sendToClient(byte[] frame) {
@@ -122,48 +195,88 @@ final class RelayedSession implements Upstream, RelayEffects {
 
     @Override
     public void sendToMember(byte[] frame) {
-        client.link().send(ByteBuffer.wrap(frame));
+        link().send(ByteBuffer.wrap(frame));
     }
 
     @Override
-    public void connect() {
-        client.connect(number, false);
+    public void memberUnresponsive() {
+        link().member().failed(true, gateway.nowMillis());
     }
 
     @Override
     public void disconnect(MoveCause cause) {
-        LOG.debug("Session 0x{} leaves {}: {}", sessionId(), endpoint(), cause);
-        client.link().close(false);
+        MemberLink old = link();
+        LOG.debug(
+                "Session 0x{} leaves {}: {}", sessionId(), old.member().report().endpoint(), cause);
+        links(null, candidate);
+        close(old, cause);
+    }
+
+    @Override
+    public @Nullable Member connect(Set<Member> excluded) {
+        Member member = required != null
+                ? required
+                : gateway.members()
+                        .choose(number, false, excluded, gateway.nowMillis())
+                        .orElse(null);
+        if (member == null || client.isGone()) {
+            return null;
+        }
+        MemberLink next = new MemberLink(member, client, this);
+        links(link, next);
+        next.connect(gateway.transport(), gateway.options().memberTls());
+        return member;
+    }
+
+    @Override
+    public void sendToCandidate(byte[] frame) {
+        Objects.requireNonNull(candidate).send(ByteBuffer.wrap(frame));
+    }
+
+    @Override
+    public void cancel(MoveCause cause) {
+        MemberLink failed = Objects.requireNonNull(candidate);
+        links(link, null);
+        close(failed, cause);
+    }
+
+    private void close(MemberLink ended, MoveCause cause) {
+        ended.close(false);
         if (cause != MoveCause.REQUESTED) {
-            client.link().member().failed(cause == MoveCause.UNRESPONSIVE, gateway.nowMillis());
+            ended.member().failed(cause == MoveCause.UNRESPONSIVE, gateway.nowMillis());
         }
     }
 
     @Override
+    public void promote() {
+        links(candidate, null);
+    }
+
+    @Override
     public void moved(MoveCause cause, long pauseMillis) {
-        gateway.metrics().moved(cause);
+        gateway.metrics().moved(cause, pauseMillis);
         LOG.info(
                 "Moved session 0x{} to {} in {} ms: {}",
                 sessionId(),
-                endpoint(),
+                link().member().report().endpoint(),
                 pauseMillis,
                 GatewayMetrics.label(cause));
     }
 
     @Override
     public void close(CloseCause cause) {
-        if (cause == CloseCause.SESSION_ENDED) {
+        if (cause == CloseCause.SESSION_ENDED || client.isGone()) {
             client.close();
         } else {
             client.close(cause, "session 0x" + sessionId() + ": " + relay.closeDetail());
         }
     }
 
-    private String sessionId() {
-        return Long.toHexString(relay.sessionId());
+    private MemberLink link() {
+        return Objects.requireNonNull(link);
     }
 
-    private Endpoint endpoint() {
-        return client.link().member().report().endpoint();
+    private String sessionId() {
+        return Long.toHexString(relay.sessionId());
     }
 }

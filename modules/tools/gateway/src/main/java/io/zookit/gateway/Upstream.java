@@ -1,22 +1,31 @@
 package io.zookit.gateway;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
-/** Carries the traffic of one client to and from its {@link MemberLink}. */
+/** Carries the traffic of one client to and from its {@link MemberLink}s. */
 interface Upstream {
     /** Consumes what it can of the client's bytes. */
     void fromClient(ByteBuffer bytes);
 
-    /** Consumes what it can of the member's bytes. */
-    void fromMember(ByteBuffer bytes);
+    /** Consumes what it can of a member's bytes. */
+    void fromMember(MemberLink link, ByteBuffer bytes);
 
-    void memberConnected();
+    void memberConnected(MemberLink link);
 
-    /** Signals that the member connection has ended or could not be opened. */
-    void memberClosed();
+    /** Signals that a member connection has ended or could not be opened. */
+    void memberClosed(MemberLink link);
 
-    /** Signals that reading from the member pauses or resumes, because of a slow client. */
-    default void memberReadPaused(boolean paused) {}
+    /** Returns whether to stop reading from a link while the client is slow. */
+    default boolean pauseReading(MemberLink link) {
+        return true;
+    }
+
+    /** Signals that reading from a paused link continues. */
+    default void readingResumed(MemberLink link) {}
+
+    /** Returns the links that may be open. */
+    List<MemberLink> links();
 
     default void tick(long now) {}
 
@@ -33,8 +42,19 @@ interface Upstream {
         return false;
     }
 
-    /** Returns the memory that this object holds. */
-    default long heldBytes() {
+    /** Returns the memory of the pending requests that this object holds. */
+    default long requestBytes() {
         return 0;
     }
+
+    /** Returns the memory that is needed only to move the session. */
+    default long retainedBytes() {
+        return 0;
+    }
+
+    /** Frees the {@link #retainedBytes} if that is possible now. The session can then no longer move. */
+    default void releaseRetained() {}
+
+    /** Adds the session's state to the metrics. */
+    default void count(GatewayMetrics.Census census, long now) {}
 }

@@ -1,5 +1,6 @@
 package io.zookit.gateway;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,7 +30,7 @@ class GatewayMemoryTest {
 
         assertTrue(large.closed);
         assertFalse(small.closed || last.closed);
-        assertFalse(gateway.isMemoryLow());
+        assertEquals(400, gateway.memory().bytes());
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.zookit.wire.Endpoint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MemberTableTest {
@@ -26,16 +27,42 @@ class MemberTableTest {
     @Test
     void aSessionReturnsToItsHomeAfterTwoGoodReports() {
         table.update(HEALTHY);
-        Member home = table.choose(0, false, 0).orElseThrow();
+        Member home = table.choose(0, false, Set.of(), 0).orElseThrow();
         home.failed(false, 0);
-        Member other = table.choose(0, false, 0).orElseThrow();
+        Member other = table.choose(0, false, Set.of(), 0).orElseThrow();
         assertNotEquals(home, other);
 
         table.update(HEALTHY);
-        assertFalse(table.shouldLeave(0, other));
+        assertFalse(table.shouldLeave(0, other, 0));
         table.update(HEALTHY);
-        assertTrue(table.shouldLeave(0, other));
-        assertEquals(home, table.choose(0, false, 10_000).orElseThrow());
+        assertTrue(table.shouldLeave(0, other, 0));
+        assertEquals(home, table.choose(0, false, Set.of(), 10_000).orElseThrow());
+    }
+
+    @Test
+    void anUnresponsiveMemberIsAvoidedAlthoughItReportsThatItServes() {
+        table.update(HEALTHY);
+        Member home = table.choose(0, false, Set.of(), 0).orElseThrow();
+        home.failed(true, 0);
+        table.update(HEALTHY);
+        table.update(HEALTHY);
+
+        Member other = table.choose(0, false, Set.of(), 10_000).orElseThrow();
+        assertNotEquals(home, other);
+        assertFalse(table.shouldLeave(0, other, 10_000));
+        assertTrue(table.shouldLeave(0, other, 60_000));
+    }
+
+    @Test
+    void anExcludedMemberIsNeverChosen() {
+        table.update(HEALTHY);
+        Member last = table.all().get(2);
+        last.failed(true, 0);
+
+        assertEquals(
+                last,
+                table.choose(0, false, Set.copyOf(table.all().subList(0, 2)), 0).orElseThrow());
+        assertTrue(table.choose(0, false, Set.copyOf(table.all()), 0).isEmpty());
     }
 
     @Test
@@ -44,8 +71,8 @@ class MemberTableTest {
         table.update(mixed);
         table.update(mixed);
 
-        assertFalse(table.choose(2, false, 0).orElseThrow().report().plain());
-        assertFalse(table.shouldLeave(0, table.all().get(1)));
+        assertFalse(table.choose(2, false, Set.of(), 0).orElseThrow().report().plain());
+        assertFalse(table.shouldLeave(0, table.all().get(1), 0));
     }
 
     @Test
@@ -54,8 +81,8 @@ class MemberTableTest {
         Member removed = table.all().get(2);
 
         table.update(HEALTHY.subList(0, 2));
-        assertTrue(table.shouldLeave(2, removed));
+        assertTrue(table.shouldLeave(2, removed, 0));
         table.update(List.of());
-        assertFalse(table.shouldLeave(2, removed));
+        assertFalse(table.shouldLeave(2, removed, 0));
     }
 }

@@ -112,6 +112,7 @@ public final class ApplyStage {
         if (txn instanceof Txn.CloseSession && audit.isOn()) {
             audit.sessionEnds(header.sessionId(), state.tree().ephemerals(header.sessionId()));
         }
+        state.history().applying(header);
         write.outcome(state.pending().apply(header, txn, trigger));
         state.history().applied(header, txn, write.recordBytes(), write.outcome());
         statistics.countWritten(txn);

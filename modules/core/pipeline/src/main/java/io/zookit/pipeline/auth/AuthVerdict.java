@@ -6,6 +6,7 @@ import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,31 @@ public record AuthVerdict(
         return proved.stream()
                 .mapToLong(id -> (long) Character.BYTES * id.id().length())
                 .sum();
+    }
+
+    /**
+     * Returns a negative number that is equal for credentials that expire and grant the same identities, or 0 for other
+     * credentials. A client that must resend its credentials then keeps only the latest renewal.
+     */
+    public long renewalKey() {
+        if (token != null || (expiredScheme == null && lasts == AuthInfo.PERMANENT)) {
+            return 0;
+        }
+        long key = hash(String.valueOf(expiredScheme));
+        for (Id id : Set.copyOf(proved)) {
+            key += hash(id.scheme() + ":" + id.id());
+        }
+        return key | Long.MIN_VALUE;
+    }
+
+    /** Mixes all bits, because the sum of such hashes must still tell sets of similar names apart. */
+    private static long hash(String text) {
+        long hash = 0;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash + text.charAt(i)) * 0x9E37_79B9_7F4A_7C15L;
+            hash ^= hash >>> 32;
+        }
+        return hash;
     }
 
     /** Writes the token, if any, as the body of the response to an auth packet. */

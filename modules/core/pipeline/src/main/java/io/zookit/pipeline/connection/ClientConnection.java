@@ -223,7 +223,7 @@ public final class ClientConnection implements Caller, CommandClient {
         if (input.relay() != null || wantsNotices) {
             relay = new RelayState();
             RelayConnect.Move move = move();
-            input.extendedMultiRead = move != null && (move.flags() & RelayNotice.EXTENDED_MULTI_READ) != 0;
+            input.extendedMultiRead = move != null && move.has(RelayNotice.EXTENDED_MULTI_READ);
         }
     }
 
@@ -245,13 +245,24 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Returns whether a relay has moved here and has not yet received all that it missed. */
     public boolean isReplaying() {
-        return relay != null && relay.replay != null;
+        return relay != null && relay.phase() == RelayState.Phase.REPLAYING;
+    }
+
+    /** Returns whether the peer is a relay that has not received its last notice. */
+    boolean takesNotices() {
+        return relay != null && relay.phase() != RelayState.Phase.CLOSED;
+    }
+
+    /** Ends the notices to a relay. If its replay is unfinished, its requests must not be executed. */
+    void endRelay() {
+        if (relay != null && relay.close()) {
+            abandon();
+        }
     }
 
     /** Returns whether another member could continue this relay's connection. */
     public boolean isMovable() {
-        return relay().fenced
-                && !relay().identitiesPinned
+        return relay().allowsMove()
                 && session != null
                 && !session.isLocal()
                 && !session.isUpgrading()
@@ -270,6 +281,7 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns the flags for a notice. */
     int relayFlags() {
         return (isMovable() ? RelayNotice.MOVABLE : 0)
+                | relay().memberFlags()
                 | (input.extendedMultiRead ? RelayNotice.EXTENDED_MULTI_READ : 0);
     }
 
@@ -278,7 +290,7 @@ public final class ClientConnection implements Caller, CommandClient {
         if (relay == null) {
             transport.close();
         } else {
-            relay.invalidInput = reason;
+            relay.rejectInput(reason);
         }
     }
 
@@ -334,7 +346,7 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Returns the heap of the authenticated identities, the events that wait for their renewal, and a replay. */
     public long authenticatedBytes() {
-        long replayBytes = relay == null || relay.replay == null ? 0 : relay.replay.heapBytes();
+        long replayBytes = relay == null ? 0 : relay.replayBytes();
         return replayBytes + (authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes()));
     }
 
@@ -346,10 +358,7 @@ public final class ClientConnection implements Caller, CommandClient {
         if (closed && memory.requestBytes() == 0) {
             authInfo = null;
             held = null;
-            if (relay != null && relay.replay != null) {
-                relay.replay = null;
-                abandon();
-            }
+            endRelay();
             account.chargeIdentities(memory, 0);
         }
     }

@@ -236,9 +236,9 @@ public final class OutboundBufferTracker {
     public void abort(ClientConnection connection) {
         connection.abandon();
         connection.markClosed();
-        if (connection.isRelayed() && !connection.relay().ended && refresh(connection) == null) {
+        if (connection.takesNotices() && refresh(connection) == null) {
             // A reset would look like a crash. It is needed only to free unread output.
-            connection.relay().ended = true;
+            connection.endRelay();
             connection.transport().send(RelayNotice.refusal(RelayNotice.Kind.CLOSE, "the member is short of memory"));
             connection.transport().close();
         } else {

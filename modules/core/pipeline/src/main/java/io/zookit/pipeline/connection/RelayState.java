@@ -1,30 +1,162 @@
 package io.zookit.pipeline.connection;
 
+import io.zookit.model.Check;
 import io.zookit.operation.WatchReplay;
+import io.zookit.wire.RelayNotice;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The additional state of a relay's connection. Used only by the state thread, unless a field states otherwise. */
+/**
+ * The member's side of a relay's connection. {@code RelayMoves} explains why a move is safe.
+ *
+ * <pre>
+ *   CONNECTING --attach--&gt; REPLAYING --finishReplay--&gt; SERVING --leave--&gt; LEAVING
+ *   CONNECTING --attach, without a move--------------&gt; SERVING
+ *   any phase  --close---&gt; CLOSED
+ * </pre>
+ *
+ * <p>Used only by the state thread, unless a method states otherwise.
+ */
 public final class RelayState {
-    /** Whether the leader logs reconnects. */
-    public boolean fenced;
+    /** The phases of the connection. */
+    public enum Phase {
+        /** The connect request has no response yet. */
+        CONNECTING,
+        /** The relay receives what it has missed. No request of it is executed. */
+        REPLAYING,
+        /** Requests are executed as for any client. */
+        SERVING,
+        /** Like SERVING, but the relay has been asked to move, and is disconnected at a deadline. */
+        LEAVING,
+        /** The last notice has been written. */
+        CLOSED
+    }
 
-    /** Whether the connection is being closed, after which it gets no notices. */
-    public boolean ended;
+    private Phase phase = Phase.CONNECTING;
 
-    /** The watches and the position of the replay after a move, or {@code null} if there is none in progress. */
-    public @Nullable WatchReplay replay;
+    /** Present from the admission of a move until its replay ends. */
+    private @Nullable WatchReplay replay;
 
-    /** When the next heartbeat is due, on the monotonic clock. */
-    public long heartbeatMillis;
+    /** Whether the leader logs reconnects, without which no move can be checked. */
+    private boolean logsMoves;
 
-    /** When the connection is closed if the relay has not left, on the monotonic clock. */
-    public long leaveMillis = Long.MAX_VALUE;
-
-    /** Why the transport thread has stopped reading. It replaces the next heartbeat, which closes the connection. */
-    public volatile @Nullable String invalidInput;
+    /** Whether the leader has left lease renewals unconfirmed for a while. */
+    private boolean unconfirmed;
 
     /** Whether a move would lose identities, or interrupt a login. */
-    public boolean identitiesPinned;
+    private boolean identitiesPinned;
+
+    private long heartbeatMillis;
+    private long leaveMillis = Long.MAX_VALUE;
+    private volatile @Nullable String invalidInput;
 
     RelayState() {}
+
+    public Phase phase() {
+        return phase;
+    }
+
+    // ---- transitions
+
+    /** Records that the relay's move has been admitted. */
+    public void beginMove(WatchReplay missed) {
+        Check.state(phase == Phase.CONNECTING, "a move begins on a connection that has a session");
+        replay = missed;
+    }
+
+    /** Records that the connection has its session. */
+    public void attach() {
+        if (phase != Phase.CLOSED) {
+            Check.state(phase == Phase.CONNECTING, "a connection gets a second session");
+            phase = replay == null ? Phase.SERVING : Phase.REPLAYING;
+        }
+    }
+
+    /** Ends the replay. Returns false if the connection was closed during its last step. */
+    public boolean finishReplay() {
+        if (phase == Phase.CLOSED) {
+            return false;
+        }
+        Check.state(phase == Phase.REPLAYING, "there is no replay to finish");
+        replay = null;
+        phase = Phase.SERVING;
+        return true;
+    }
+
+    /** Records that the relay has been asked to move before a time on the monotonic clock. */
+    public void leave(long deadlineMillis) {
+        Check.state(phase == Phase.SERVING, "only a serving connection can be asked to leave");
+        leaveMillis = deadlineMillis;
+        phase = Phase.LEAVING;
+    }
+
+    /** Returns whether a replay was unfinished. The queued requests may then have been executed elsewhere. */
+    boolean close() {
+        boolean unfinished = replay != null;
+        replay = null;
+        phase = Phase.CLOSED;
+        return unfinished;
+    }
+
+    // ---- the replay
+
+    /** Returns the replay of a connection in the phase REPLAYING. */
+    public WatchReplay replay() {
+        return Objects.requireNonNull(replay, "replay");
+    }
+
+    long replayBytes() {
+        return replay == null ? 0 : replay.heapBytes();
+    }
+
+    // ---- the flags of notices
+
+    /** Records whether the current leader logs reconnects. */
+    public void logsMoves(boolean logs) {
+        logsMoves = logs;
+    }
+
+    /** Records whether lease renewals are overdue. */
+    public void unconfirmed(boolean overdue) {
+        unconfirmed = overdue;
+    }
+
+    /** Records whether a move would lose identities. Returns whether that has changed. */
+    public boolean pinIdentities(boolean pinned) {
+        boolean changed = pinned != identitiesPinned;
+        identitiesPinned = pinned;
+        return changed;
+    }
+
+    boolean allowsMove() {
+        return logsMoves && !identitiesPinned;
+    }
+
+    int memberFlags() {
+        return RelayNotice.REPLAYS_READS | (unconfirmed ? RelayNotice.UNCONFIRMED : 0);
+    }
+
+    // ---- timers, on the monotonic clock
+
+    public long heartbeatMillis() {
+        return heartbeatMillis;
+    }
+
+    public void scheduleHeartbeat(long millis) {
+        heartbeatMillis = millis;
+    }
+
+    /** Returns when the connection is closed if the relay has not left, or {@link Long#MAX_VALUE}. */
+    public long leaveMillis() {
+        return leaveMillis;
+    }
+
+    /** Records why the transport thread has stopped reading. The next heartbeat closes the connection. Thread-safe. */
+    void rejectInput(String reason) {
+        invalidInput = reason;
+    }
+
+    public @Nullable String invalidInput() {
+        return invalidInput;
+    }
 }

@@ -158,28 +158,45 @@ public final class ReplyStage {
 
     /** Writes a notice. All events and responses to writes up to the zxid must have been written. */
     public void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, byte[] data) {
-        if (connection.isRelayed() && !connection.relay().ended && !connection.isClosed()) {
-            new RelayNotice(kind, zxid, connection.relayFlags(), data)
+        notice(connection, kind, zxid, 0, data);
+    }
+
+    private void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, int moreFlags, byte[] data) {
+        if (connection.takesNotices() && !connection.isClosed()) {
+            new RelayNotice(kind, zxid, connection.relayFlags() | moreFlags, data)
                     .write(connection == replying ? eventsBeforeReply : output(connection));
         }
     }
 
     /** Like {@link #disconnect}, but sends a relay the reason, and whether to try another member (LEAVE) or not (CLOSE). */
     public void refuse(ClientConnection connection, RelayNotice.Kind kind, String reason) {
-        lastNotice(connection, kind, reason);
+        lastNotice(connection, kind, 0, reason);
         disconnect(connection);
     }
 
     /** Counts and {@linkplain #refuse refuses} a relay's attempt to move its session here. */
-    public void refuseMove(ClientConnection connection, RelayNotice.Kind kind, String reason) {
+    public void refuseMove(ClientConnection connection, MoveRefusal refusal) {
         statistics.countRefusedRelayMove();
-        refuse(connection, kind, reason);
+        lastNotice(connection, refusal.kind(), refusal.flags(), refusal.reason());
+        disconnect(connection);
     }
 
-    private void lastNotice(ClientConnection connection, RelayNotice.Kind kind, String reason) {
+    /**
+     * Disconnects a connection whose session has moved.
+     *
+     * @param conditional whether a relay made the move. It may have given up that attempt, and must then move again
+     */
+    public void fence(ClientConnection connection, boolean conditional) {
+        refuse(
+                connection,
+                conditional ? RelayNotice.Kind.LEAVE : RelayNotice.Kind.CLOSE,
+                "the session has a newer connection");
+    }
+
+    private void lastNotice(ClientConnection connection, RelayNotice.Kind kind, int moreFlags, String reason) {
         if (connection.isRelayed()) {
-            notice(connection, kind, reason.getBytes(StandardCharsets.UTF_8));
-            connection.relay().ended = true;
+            notice(connection, kind, 0, moreFlags, reason.getBytes(StandardCharsets.UTF_8));
+            connection.endRelay();
         }
     }
 
@@ -219,7 +236,7 @@ public final class ReplyStage {
     /** Closes a connection after its buffered output has been sent. A relay passes the close on to its client. */
     public void close(ClientConnection connection) {
         if (connection.session() != null) {
-            lastNotice(connection, RelayNotice.Kind.CLOSE, "the member has closed the connection");
+            lastNotice(connection, RelayNotice.Kind.CLOSE, 0, "the member has closed the connection");
         }
         handOver(connection);
         unread.close(connection);

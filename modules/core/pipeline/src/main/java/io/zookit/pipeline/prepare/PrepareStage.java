@@ -93,7 +93,8 @@ public final class PrepareStage {
 
     /**
      * Applies an authentication result, sends the response, and resumes reading unless the client is denied. The
-     * response to an auth packet carries no zxid; the response to a SASL request does.
+     * response to an auth packet carries no zxid; the response to a SASL request does. Zookit's client and relays get the
+     * {@linkplain AuthVerdict#renewalKey renewal key} in that field.
      */
     private void authenticated(ClientConnection connection, Authentication result) {
         AuthVerdict verdict = result.verdict();
@@ -110,7 +111,8 @@ public final class PrepareStage {
                     result.xid(), verdict.token(), connection.input().readNanos());
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
         } else {
-            replies.reply(connection, result.xid(), 0, verdict::writeToken);
+            long renewalKey = connection.isRelayed() || connection.isZookitClient() ? verdict.renewalKey() : 0;
+            replies.reply(connection, result.xid(), renewalKey, verdict::writeToken);
         }
         connection.acceptRequests();
     }

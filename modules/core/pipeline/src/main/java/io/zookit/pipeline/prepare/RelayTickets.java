@@ -4,6 +4,7 @@ import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.IdentityTickets;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput;
+import io.zookit.pipeline.connection.MoveRefusal;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.spi.ServerClock;
@@ -49,7 +50,7 @@ public final class RelayTickets implements TimedTask {
         AuthVerdict verdict = tickets.redeem(first.connect().sessionId(), first.ticket());
         if (!connection.authenticate(verdict)) {
             connection.negotiate(first.connect());
-            replies.refuse(connection, RelayNotice.Kind.LEAVE, "the ticket was refused: " + verdict.reason());
+            replies.refuseMove(connection, MoveRefusal.permanent("the ticket was refused: " + verdict.reason()));
             return false;
         }
         renewWithin(FIRST_RENEWAL_MILLIS);
@@ -63,8 +64,7 @@ public final class RelayTickets implements TimedTask {
         }
         byte[] ticket = tickets.issue(connection.sessionId(), connection.authInfo());
         boolean pinned = ticket == null || connection.exchange().isOpen();
-        if (pinned != connection.relay().identitiesPinned || (ticket != null && ticket.length > 0)) {
-            connection.relay().identitiesPinned = pinned;
+        if (connection.relay().pinIdentities(pinned) || (ticket != null && ticket.length > 0)) {
             replies.notice(connection, RelayNotice.Kind.TICKET, ticket == null ? new byte[0] : ticket);
             renewWithin(RENEWAL_MILLIS);
         }

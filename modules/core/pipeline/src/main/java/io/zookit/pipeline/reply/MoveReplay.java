@@ -4,10 +4,12 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.operation.ReadContext;
+import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;
 import io.zookit.operation.WatchReplay;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.MoveRefusal;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.MoveHistory;
@@ -15,18 +17,17 @@ import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.SessionTxnWindow;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
-import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.Xid;
 import java.util.Objects;
 
 /**
- * Handles the first requests of a relay after a move. Sends the events and the responses to writes that follow the
- * relay's cursor, in the order in which the old connection would have sent them.
+ * Handles the first requests of a relay after a move. Sends the events and the responses that follow the relay's
+ * cursor, in the order in which the old connection would have sent them.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
 final class MoveReplay {
-    private static final String UNKNOWN_OUTCOME = "the outcome of a write is unknown";
+    private static final MoveRefusal UNKNOWN_OUTCOME = MoveRefusal.ofAllMembers("the outcome of a write is unknown");
 
     private final ServerContext server;
     private final ReplyStage replies;
@@ -42,7 +43,7 @@ final class MoveReplay {
 
     /** Returns true if the request has been handled, and false if it has ended the replay and must be executed. */
     boolean handle(ClientConnection connection, Request request, ReadContext context) {
-        WatchReplay replay = Objects.requireNonNull(connection.relay().replay, "replay");
+        WatchReplay replay = connection.relay().replay();
         if (connection.isClosed()) {
             return true;
         } else if (request.code() == OpCode.PING) {
@@ -52,7 +53,7 @@ final class MoveReplay {
         } else if (replay.add(request, context) && charge(connection)) {
             replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
         } else {
-            fail(connection, Kind.CLOSE, "the watches are malformed or exceed a limit");
+            replies.refuseMove(connection, MoveRefusal.ofAllMembers("the watches are malformed or exceed a limit"));
         }
         return true;
     }
@@ -62,18 +63,24 @@ final class MoveReplay {
         SessionTxnWindow<MoveHistory.Write> writes = server.state().history().writes();
         if (Objects.requireNonNull(connection.move(), "move").hasWrites()
                 && !writes.isCompleteAfter(connection.sessionId(), replay.zxid())) {
-            fail(connection, Kind.CLOSE, UNKNOWN_OUTCOME);
+            replies.refuseMove(connection, UNKNOWN_OUTCOME);
             return true;
         }
         MoveHistory.Write executed = writes.next(connection.sessionId(), replay.zxid());
-        if (!replay.advance(executed == null ? context.tree().lastZxid() : executed.zxid(), context)) {
-            fail(connection, Kind.LEAVE, "the member no longer has the missed events");
+        boolean precedesWrite = executed != null && WatchReplay.isRepeatable(request);
+        long target = context.tree().lastZxid();
+        if (executed != null) {
+            target = precedesWrite ? executed.previousZxid() : executed.zxid();
+        }
+        if (!replay.advance(target, context)) {
+            replies.refuseMove(connection, MoveRefusal.permanent("the member no longer has the missed events"));
+        } else if (executed != null && precedesWrite) {
+            repeatRead(connection, replay, (ReadRequest<?>) request, executed.zxid(), context);
         } else if (executed != null) {
             respond(connection, request, executed);
         } else if (!replay.activate(context)) {
-            fail(connection, Kind.CLOSE, "the watches exceed a limit");
-        } else {
-            connection.relay().replay = null;
+            replies.refuseMove(connection, MoveRefusal.ofAllMembers("the watches exceed a limit"));
+        } else if (connection.relay().finishReplay()) {
             charge(connection);
             server.statistics().countRelayMove();
             return false;
@@ -81,10 +88,24 @@ final class MoveReplay {
         return true;
     }
 
+    /** Responds to a read whose client has sent a later write that was executed. */
+    private void repeatRead(
+            ClientConnection connection, WatchReplay replay, ReadRequest<?> read, long writeZxid, ReadContext context) {
+        if (context.tree().recentVersions().covers(writeZxid)) {
+            replies.reply(
+                    connection,
+                    read.xid(),
+                    replay.zxid(),
+                    writer -> replay.answerBefore(writeZxid, read, context, writer));
+        } else {
+            replies.refuseMove(connection, MoveRefusal.permanent("the member no longer has the state before a write"));
+        }
+    }
+
     private void respond(ClientConnection connection, Request request, MoveHistory.Write executed) {
         if (!(request instanceof WriteRequest<?> write) || RelayConnect.cxid(write.xid()) != executed.cxid()) {
             // The old member refused this request without a transaction. It must not execute after a later write.
-            fail(connection, Kind.CLOSE, UNKNOWN_OUTCOME);
+            replies.refuseMove(connection, UNKNOWN_OUTCOME);
             return;
         }
         JuteWriter body = new JuteWriter(256);
@@ -95,11 +116,9 @@ final class MoveReplay {
             audit.decided(connection, connection.peer(), write.code(), write.body(), executed.outcome());
         } catch (RuntimeException mismatch) {
             // Operations assume that a transaction stems from their request, but a peer can resend anything.
-            fail(
-                    connection,
-                    Kind.CLOSE,
-                    "a resent write differs from the original: "
-                            + mismatch.getClass().getSimpleName());
+            String cause = mismatch.getClass().getSimpleName();
+            replies.refuseMove(
+                    connection, MoveRefusal.ofAllMembers("a resent write differs from the original: " + cause));
             return;
         }
         replies.reply(connection, write.xid(), executed.zxid(), writer -> {
@@ -111,10 +130,5 @@ final class MoveReplay {
 
     private boolean charge(ClientConnection connection) {
         return memory.chargeIdentities(connection.memory(), connection.authenticatedBytes());
-    }
-
-    private void fail(ClientConnection connection, Kind kind, String reason) {
-        connection.relay().replay = null;
-        replies.refuseMove(connection, kind, reason);
     }
 }

@@ -7,6 +7,7 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ConnectResponse;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -82,6 +83,11 @@ public final class PendingConnects {
 
     boolean hasValidPassword(ConnectRequest request) {
         return passwords.matches(request.sessionId(), request.password());
+    }
+
+    /** Returns whether a client already has the password that this server issues. */
+    boolean hasCurrentPassword(ConnectRequest request) {
+        return Arrays.equals(passwords.password(request.sessionId()), request.password());
     }
 
     /** Sends the connect response, and starts reading requests. */

@@ -45,13 +45,19 @@ public final class SessionLeases implements TimedTask {
     /** The minimum interval between two reports of a session to a leader that grants no leases. */
     private static final int REPORT_INTERVAL_MILLIS = 50;
 
+    /** The time without a response after which relays learn that this member may be cut off from its leader. */
+    private static final int OVERDUE_MILLIS = 500;
+
     private final ServerContext server;
     private final ServerRole role;
     private final MemberChannel channel;
     private final RunQueue runQueue;
 
     private final ArrayDeque<ClientConnection> queued = new ArrayDeque<>();
-    private int batchesInFlight;
+
+    /** When each batch without a response was sent, oldest first. */
+    private final ArrayDeque<Long> batchesInFlight = new ArrayDeque<>();
+
     private long lastBatchMillis;
     private long dueMillis = Long.MAX_VALUE;
 
@@ -136,7 +142,7 @@ public final class SessionLeases implements TimedTask {
         if (batch.isEmpty()) {
             return;
         }
-        batchesInFlight++;
+        batchesInFlight.add(server.clock().monotonicMillis());
         // The leader restarted its own sessions' timeouts when the requests arrived, and only needs the quorum.
         List<TouchedSession> sessions =
                 role.leads() ? List.of() : batch.stream().map(Renewal::touched).toList();
@@ -147,7 +153,7 @@ public final class SessionLeases implements TimedTask {
 
     /** The leader refuses a session that is closing, or whose upgrade has not reached it yet. An open one is retried. */
     private void renewed(List<Renewal> batch, Set<Long> refused) {
-        batchesInFlight--;
+        batchesInFlight.poll();
         for (Renewal renewal : batch) {
             ClientConnection connection = renewal.connection();
             Session<ClientConnection> session = renewal.session();
@@ -161,16 +167,22 @@ public final class SessionLeases implements TimedTask {
         }
     }
 
+    /** Returns whether a renewal has waited for so long that this member may soon be unable to respond. */
+    boolean isOverdue() {
+        Long oldest = batchesInFlight.peek();
+        return oldest != null && server.clock().monotonicMillis() - oldest >= OVERDUE_MILLIS;
+    }
+
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return urgent && batchesInFlight == 0 ? lastBatchMillis : dueMillis;
+        return urgent && batchesInFlight.isEmpty() ? lastBatchMillis : dueMillis;
     }
 
     /** Drops the renewals of a role that has ended. The leases remain valid, because the next leader grants every session its full timeout. */
     void end() {
         queued.forEach(connection -> connection.activity().awaitsRenewal = false);
         queued.clear();
-        batchesInFlight = 0;
+        batchesInFlight.clear();
         dueMillis = Long.MAX_VALUE;
         urgent = false;
     }

@@ -6,7 +6,6 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.Refusal;
 import io.zookit.operation.Request;
-import io.zookit.operation.WatchReplay;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
@@ -24,9 +23,9 @@ import io.zookit.session.SessionIds;
 import io.zookit.session.SessionState;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.RelayConnect;
-import io.zookit.wire.RelayNotice.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +51,7 @@ public final class SessionLifecycle {
     private final RequestForwarder forwarder;
     private final ReplyStage replies;
     private final RelayHeartbeats relays;
-    private final boolean extendsMultiRead;
+    private final RelayMoves moves;
     private int moveCounter;
 
     public SessionLifecycle(
@@ -65,8 +64,7 @@ public final class SessionLifecycle {
             RequestForwarder forwarder,
             ReplyStage replies,
             RelayHeartbeats relays,
-            boolean extendsMultiRead) {
-        this.extendsMultiRead = extendsMultiRead;
+            RelayMoves moves) {
         this.state = server.state();
         this.role = server.role();
         this.server = server;
@@ -78,6 +76,7 @@ public final class SessionLifecycle {
         this.forwarder = forwarder;
         this.replies = replies;
         this.relays = relays;
+        this.moves = moves;
         // Tokens must differ across restarts, because an earlier move can still be queued at the leader.
         this.moveCounter = (int) server.clock().wallMillis();
     }
@@ -111,39 +110,26 @@ public final class SessionLifecycle {
     public void resume(ClientConnection connection, ConnectRequest request, int timeoutMillis) {
         long sessionId = request.sessionId();
         Session<ClientConnection> session = state.findSession(sessionId);
-        SessionState known = session == null ? null : session.state();
-        boolean valid = connects.hasValidPassword(request);
-        boolean opening = session == null ? owners.isOpening(sessionId) : session.isUpgrading();
+        Resumption resumption = new Resumption(
+                session == null ? null : session.state(),
+                session != null && session.isLocal(),
+                session == null ? owners.isOpening(sessionId) : session.isUpgrading(),
+                ids.isOurs(sessionId),
+                connects.hasValidPassword(request),
+                connection.move() != null);
+        boolean logsMoves = role.fencesSessions();
+        Resumption.Action action = resumption.actionOn(
+                new Resumption.Server(isShadow(), role.readsOnly(), logsMoves, role.forwards(), opensLocal()));
         Connect connect = new Connect(connection, timeoutMillis, 0);
-        if (isShadow() && (!ids.isOurs(sessionId) || connection.move() != null)) {
-            // The session may be alive in the ensemble, so the client must try another server.
-            replies.close(connection);
-        } else if (isShadow() && (session == null || !session.isLocal())) {
-            connects.refuse(connection, sessionId);
-        } else if (role.readsOnly() && !(valid && session != null && session.isLocal())) {
-            // Do not report the session as expired: it may still be alive on servers that have a leader.
-            replies.close(connection);
-        } else if (!valid || known == SessionState.LOCAL_CLOSED) {
-            connects.refuse(connection, sessionId);
-        } else if (connection.move() != null) {
-            requestConditionalMove(request, connect, connection.move());
-        } else if (session != null && session.isLocal()) {
-            attachWithoutMove(connection, session, timeoutMillis);
-        } else if (role.fencesSessions() && (session != null || opening || !opensLocal())) {
-            // With local sessions, an unknown id is probably one that has ended, and is not worth a transaction.
-            requestMove(sessionId, connect);
-        } else if (opening) {
-            // A leader that has not received an upgrade yet would report the session as expired.
-            awaitCreation(sessionId, connect);
-        } else if (role.forwards()) {
-            requestRevalidation(sessionId, connect);
-        } else if (session == null) {
-            connects.refuse(connection, sessionId);
-        } else if (known == SessionState.CLOSING) {
-            // A leader that does not know yet that it was replaced may propose an expiry that never commits.
-            connects.add(Awaited.CLOSE, sessionId, connect);
-        } else {
-            attachWithoutMove(connection, session, timeoutMillis);
+        switch (action) {
+            case CLOSE -> replies.close(connection);
+            case REFUSE -> connects.refuse(connection, sessionId);
+            case CONDITIONAL_MOVE -> requestConditionalMove(request, connection, timeoutMillis);
+            case ATTACH -> attachWithoutMove(connection, Objects.requireNonNull(session), timeoutMillis);
+            case MOVE -> requestMove(sessionId, connect);
+            case AWAIT_CREATION -> awaitCreation(sessionId, connect);
+            case REVALIDATE -> requestRevalidation(sessionId, connect);
+            case AWAIT_CLOSE -> connects.add(Awaited.CLOSE, sessionId, connect);
         }
     }
 
@@ -164,7 +150,7 @@ public final class SessionLifecycle {
     }
 
     private void awaitMove(long sessionId, Connect connect, int token) {
-        fence(sessionId, SessionEvent.MOVE_REQUESTED);
+        fence(sessionId, SessionEvent.MOVE_REQUESTED, MoveRecords.isConditional(token));
         Connect superseded = connects.poll(Awaited.MOVE, sessionId);
         if (superseded != null) {
             replies.close(superseded.connection());
@@ -172,70 +158,25 @@ public final class SessionLifecycle {
         connects.add(Awaited.MOVE, sessionId, new Connect(connect.connection(), connect.timeoutMillis(), token));
     }
 
-    /** Moves a relay's session here. A move that is refused disturbs no newer connection of the session. */
-    private void requestConditionalMove(ConnectRequest request, Connect connect, RelayConnect.Move move) {
+    private void requestConditionalMove(ConnectRequest request, ClientConnection connection, int timeoutMillis) {
+        RelayConnect.Move move = Objects.requireNonNull(connection.move());
         long sessionId = request.sessionId();
-        ClientConnection connection = connect.connection();
         int token = MoveRecords.conditionalToken(ids.serverByte(), move.attempt());
-        Txn refusal = role.fencesSessions()
-                ? state.history().refusal(sessionId, move.cursor(), token)
-                : MoveRecords.UNSUPPORTED;
-        String obstacle = obstacle(request, connect, move, token);
-        if (refusal != null) {
-            refuseMove(connection, sessionId, refusal);
-        } else if (obstacle != null) {
-            replies.refuseMove(connection, Kind.LEAVE, obstacle);
-        } else {
-            connection.relay().replay =
-                    new WatchReplay(move.cursor(), state.tree().options().hashSalt());
+        Connect connect = new Connect(connection, timeoutMillis, token);
+        if (moves.admit(request, connect, move)) {
             awaitMove(sessionId, connect, token);
             long checkedZxid = Math.max(move.cursor(), state.tree().lastZxid());
             if (role.leads()) {
-                owners.moveIfLatest(SessionOwners.HERE, sessionId, connect.timeoutMillis(), token, checkedZxid);
+                owners.moveIfLatest(SessionOwners.HERE, sessionId, timeoutMillis, token, checkedZxid);
             } else {
-                forwarder.moveIfLatest(sessionId, connect.timeoutMillis(), token, checkedZxid);
+                forwarder.moveIfLatest(sessionId, timeoutMillis, token, checkedZxid);
             }
-        }
-    }
-
-    /** Returns why this member cannot continue a relay's connection, or {@code null} if it can. */
-    private @Nullable String obstacle(ConnectRequest request, Connect connect, RelayConnect.Move move, int token) {
-        long sessionId = request.sessionId();
-        if (state.localSessions().find(sessionId) != null) {
-            return "the reconnects of this session are not logged";
-        } else if (move.cursor() > Math.max(state.tree().lastZxid(), role.epochZxid())) {
-            return "the member is behind";
-        } else if (connect.timeoutMillis() != request.timeoutMillis()) {
-            return "the member does not allow the session's timeout";
-        } else if (connect.connection().input().usesExtendedMultiRead() && !extendsMultiRead) {
-            return "the member lacks a protocol extension that the session uses";
-        } else if (move.hasWatches()
-                && move.cursor() < state.tree().recentChanges().knownAfter()) {
-            return "the member does not have the missed events";
-        } else if (move.hasWrites() && !state.history().writes().isCompleteAfter(sessionId, move.cursor())) {
-            return "the member does not have the outcomes of the writes";
-        }
-        boolean contested = connects.find(Awaited.MOVE, sessionId).stream()
-                .anyMatch(other -> MoveRecords.supersedes(other.token(), token));
-        return contested ? "another connection is resuming the session" : null;
-    }
-
-    private void refuseMove(ClientConnection connection, long sessionId, Txn refusal) {
-        if (refusal.equals(MoveRecords.SUPERSEDED)) {
-            replies.refuseMove(connection, Kind.CLOSE, "the session has a newer connection");
-        } else if (connection.move() != null && refusal.equals(MoveRecords.UNSUPPORTED)) {
-            // Other members have the same leader, so further attempts would only delay the client's own reconnect.
-            replies.refuseMove(connection, Kind.CLOSE, "the leader does not support moves");
-        } else if (connection.move() != null && !refusal.equals(MoveRecords.EXPIRED)) {
-            replies.refuseMove(connection, Kind.LEAVE, "the member or its leader cannot rule out a newer connection");
-        } else {
-            connects.refuse(connection, sessionId);
         }
     }
 
     /** Starts ZooKeeper's REVALIDATE exchange. Superseded requests stay listed, because each gets a response. */
     private void requestRevalidation(long sessionId, Connect connect) {
-        fence(sessionId, SessionEvent.MOVE_REQUESTED);
+        fence(sessionId, SessionEvent.MOVE_REQUESTED, false);
         connects.find(Awaited.REVALIDATION, sessionId).forEach(earlier -> replies.disconnect(earlier.connection()));
         connects.add(Awaited.REVALIDATION, sessionId, connect);
         server.statistics().countResumed();
@@ -344,7 +285,7 @@ public final class SessionLifecycle {
         boolean moved = MoveRecords.isMove(header, decision);
         long sessionId = header.sessionId();
         if (moved) {
-            fence(sessionId, SessionEvent.MOVE_APPLIED);
+            fence(sessionId, SessionEvent.MOVE_APPLIED, MoveRecords.isConditional(header.cxid()));
             forwarder.moveApplied(header);
         }
         boolean isOurs =
@@ -354,8 +295,10 @@ public final class SessionLifecycle {
             return;
         }
         Session<ClientConnection> session = state.sessions().find(sessionId);
-        if (!moved || session == null) {
-            refuseMove(connect.connection(), sessionId, moved ? MoveRecords.EXPIRED : decision);
+        if (!moved && connect.connection().move() != null) {
+            moves.refuse(connect.connection(), sessionId, decision);
+        } else if (!moved || session == null) {
+            connects.refuse(connect.connection(), sessionId);
         } else if (role.leads() && !owners.ownsLocally(sessionId)) {
             // A later move to a learner has been proposed, and this connection's writes would follow it.
             replies.close(connect.connection());
@@ -420,7 +363,8 @@ public final class SessionLifecycle {
 
     private void attach(ClientConnection connection, Session<ClientConnection> session) {
         closeFenced(
-                session.onAttached(connection, role.term(), role.fencesSessions(), connection.activity().lastNanos));
+                session.onAttached(connection, role.term(), role.fencesSessions(), connection.activity().lastNanos),
+                connection.move() != null);
         connection.session(session);
         owners.markOwnedLocally(session);
         tracker.touch(connection, server.clock().monotonicNanos());
@@ -430,18 +374,18 @@ public final class SessionLifecycle {
         }
     }
 
-    private void fence(long sessionId, SessionEvent move) {
+    private void fence(long sessionId, SessionEvent move, boolean conditional) {
         Session<ClientConnection> session = state.findSession(sessionId);
         if (session != null) {
-            closeFenced(session.on(move));
+            closeFenced(session.on(move), conditional);
         }
     }
 
-    private void closeFenced(@Nullable ClientConnection fenced) {
+    private void closeFenced(@Nullable ClientConnection fenced, boolean conditional) {
         if (fenced != null) {
             // Its forwarded writes become orphans now, before the session's next connection forwards any.
             forwarder.disconnected(fenced);
-            replies.disconnect(fenced);
+            replies.fence(fenced, conditional);
         }
     }
 

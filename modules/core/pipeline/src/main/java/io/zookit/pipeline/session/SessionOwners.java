@@ -232,7 +232,7 @@ public final class SessionOwners {
     /** Proposes the move of a session, or its refusal. The caller has checked that a credit is available. */
     public void move(long link, long sessionId, int timeoutMillis, int token) {
         revalidations += link == HERE ? 0 : 1;
-        if (transfer(link, sessionId, timeoutMillis)) {
+        if (transfer(link, sessionId, timeoutMillis, MoveRecords.isConditional(token))) {
             proposeMove(sessionId, timeoutMillis, token);
         } else {
             propose.propose(propose.nextHeader(sessionId, token), MoveRecords.EXPIRED);
@@ -273,7 +273,7 @@ public final class SessionOwners {
     }
 
     /** Makes a link the owner of a session, so that later requests from other links are rejected. Returns false if the session has ended. */
-    private boolean transfer(long link, long sessionId, int timeoutMillis) {
+    private boolean transfer(long link, long sessionId, int timeoutMillis, boolean conditional) {
         Session<ClientConnection> session = find(sessionId);
         if (session == null || !restartTimeout(sessionId, timeoutMillis)) {
             return false;
@@ -283,14 +283,14 @@ public final class SessionOwners {
         session.timeoutMillis(timeoutMillis);
         ClientConnection fenced = session.on(SessionEvent.MOVE_PROPOSED);
         if (fenced != null) {
-            replies.disconnect(fenced);
+            replies.fence(fenced, conditional);
         }
         return true;
     }
 
     /** Moves a session by ZooKeeper's REVALIDATE exchange. The response waits for all earlier proposals. */
     public void revalidate(long learner, long sessionId, int timeoutMillis) {
-        boolean accepted = transfer(learner, sessionId, timeoutMillis);
+        boolean accepted = transfer(learner, sessionId, timeoutMillis, false);
         if (accepted && role.fencesSessions()) {
             proposeMove(sessionId, timeoutMillis, MoveRecords.NO_TOKEN);
         }

@@ -6,11 +6,12 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;
+import io.zookit.tree.RecentVersions;
 import io.zookit.wire.RelayConnect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a member retains so that a relay can move to it: recent moves, and the outcomes of relays' writes. Not thread-safe. */
+/** What a member retains so that a relay can move to it: recent moves, and the outcomes of relays' writes with the states before them. Not thread-safe. */
 public final class MoveHistory {
     private static final int MOVE_BYTES = 256;
     private static final int OUTCOME_BYTES = 256;
@@ -21,15 +22,23 @@ public final class MoveHistory {
     /** Replaces a transaction whose response depends only on the outcome, so that its data is not retained. */
     private static final Txn OMITTED = new Txn.Multi(List.of());
 
-    /** An executed write, with everything that its response needs except the request. */
-    public record Write(long zxid, int cxid, Txn txn, Outcome outcome) {}
+    /**
+     * An executed write, with everything that its response needs except the request.
+     *
+     * @param previousZxid the zxid of the preceding transaction, of any session
+     */
+    public record Write(long zxid, long previousZxid, int cxid, Txn txn, Outcome outcome) {}
 
+    private final RecentVersions versions;
     private final SessionTxnWindow<Integer> moves;
     private final SessionTxnWindow<Write> writes;
+    private long lastZxid;
 
     /** Creates a history that starts at the current state of a tree. */
     public MoveHistory(DataTree tree) {
         long knownAfter = Math.max(tree.lastZxid(), tree.recentChanges().knownAfter());
+        versions = tree.recentVersions();
+        lastZxid = tree.lastZxid();
         moves = new SessionTxnWindow<>(tree.options().changesBytesMax(), knownAfter);
         writes = new SessionTxnWindow<>(WRITES_FACTOR * tree.options().changesBytesMax(), knownAfter);
     }
@@ -43,6 +52,17 @@ public final class MoveHistory {
         return writes;
     }
 
+    /** Keeps the state before a relay's write, which earlier reads of that relay must see. Call before it is applied. */
+    public void applying(TxnHeader header) {
+        if (isRelayed(header.cxid())) {
+            versions.mark(header.zxid());
+        }
+    }
+
+    private static boolean isRelayed(int cxid) {
+        return cxid == RelayConnect.cxid(cxid);
+    }
+
     /** Records an applied transaction. */
     public void applied(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
         long sessionId = header.sessionId();
@@ -52,12 +72,13 @@ public final class MoveHistory {
             writes.remove(sessionId);
         } else if (txn instanceof Txn.Rejected rejected && MoveRecords.isMove(header, rejected)) {
             moves.add(sessionId, header.zxid(), cxid, MOVE_BYTES);
-        } else if (cxid == RelayConnect.cxid(cxid) && !outcome.failedWith(ErrorCode.SESSION_MOVED)) {
+        } else if (isRelayed(cxid) && !outcome.failedWith(ErrorCode.SESSION_MOVED)) {
             boolean needsTxn = txn instanceof Txn.Multi || txn.type() == OpCode.RECONFIG;
             long bytes = needsTxn ? TxnBytes.of(txn, recordBytes, 0) : heapBytes(outcome);
-            writes.add(
-                    sessionId, header.zxid(), new Write(header.zxid(), cxid, needsTxn ? txn : OMITTED, outcome), bytes);
+            Write write = new Write(header.zxid(), lastZxid, cxid, needsTxn ? txn : OMITTED, outcome);
+            writes.add(sessionId, header.zxid(), write, bytes);
         }
+        lastZxid = header.zxid();
     }
 
     private static long heapBytes(Outcome outcome) {
@@ -67,7 +88,7 @@ public final class MoveHistory {
 
     /** Returns the estimated heap in use. */
     public long bytes() {
-        return moves.bytes() + writes.bytes();
+        return moves.bytes() + writes.bytes() + versions.bytes();
     }
 
     /** Checks the condition of a move against the applied transactions. Returns its refusal, or {@code null}. */

@@ -69,6 +69,11 @@ public final class MoveRecords {
         return attempt(otherToken) == 0 || attempt(otherToken) >= attempt(conditionalToken);
     }
 
+    /** Returns whether a token is that of a relay's conditional move. */
+    public static boolean isConditional(int token) {
+        return attempt(token) != 0;
+    }
+
     private static int attempt(int token) {
         return (token & NO_TOKEN) == NO_TOKEN ? token & ((1 << COUNTER_BITS) - 1) : 0;
     }

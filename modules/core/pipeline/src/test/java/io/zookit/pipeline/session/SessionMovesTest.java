@@ -290,6 +290,44 @@ class SessionMovesTest {
     }
 
     @Test
+    void aRefusalForMissingHistoryIsPermanentAndProposesNothing() {
+        become(Role.FOLLOWING, true);
+        fixture.state.history().moves().unknownUpTo(5);
+
+        Client relay = fixture.move(SESSION);
+
+        assertTrue(lastNotice(relay).has(RelayNotice.PERMANENT));
+        assertEquals(List.of(), fixture.consensus.drainCalls());
+    }
+
+    @Test
+    void aRelayMayMoveAgainOnlyAfterAConditionalMoveHasFencedIt() {
+        become(Role.FOLLOWING, true);
+        Client first = fixture.move(SESSION);
+        fixture.commitMove();
+        fixture.commitFromLeader(SESSION, MoveRecords.conditionalToken(2, 1), MOVED);
+        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+
+        fixture.state.sessions().add(SESSION + 1, PipelineFixture.TIMEOUT_MILLIS);
+        Client second = fixture.move(SESSION + 1);
+        fixture.commitMove();
+        fixture.commitFromLeader(SESSION + 1, MoveRecords.token(2, 1), MOVED);
+        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+    }
+
+    @Test
+    void theRequestsOfAnUnfinishedReplayAreNeverExecuted() {
+        become(Role.FOLLOWING, true);
+        Client relay = fixture.move(SESSION);
+        fixture.commitMove();
+        assertTrue(fixture.owns(relay.connection));
+
+        fixture.replies.close(relay.connection);
+
+        assertFalse(fixture.owns(relay.connection));
+    }
+
+    @Test
     void withoutFencingARelayGivesUpAtOnce() {
         become(Role.FOLLOWING, false);
         assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
@@ -340,7 +378,11 @@ class SessionMovesTest {
     }
 
     private static RelayNotice.Kind notice(Client relay) {
+        return lastNotice(relay).kind();
+    }
+
+    private static RelayNotice lastNotice(Client relay) {
         List<ByteBuffer> frames = relay.transport.frames();
-        return RelayNotice.read(new JuteReader(frames.get(frames.size() - 1))).kind();
+        return RelayNotice.read(new JuteReader(frames.get(frames.size() - 1)));
     }
 }

@@ -28,9 +28,9 @@ public final class AvailabilityMistakes {
                     new Edit(
                             PIPELINE,
                             "SessionOwners",
-                            "boolean accepted = transfer(learner, sessionId, timeoutMillis);",
+                            "boolean accepted = transfer(learner, sessionId, timeoutMillis, false);",
                             "if (find(sessionId) == null) { server.ensemble().revalidated(learner, sessionId, false); return; }\n"
-                                    + "boolean accepted = transfer(learner, sessionId, timeoutMillis);")),
+                                    + "boolean accepted = transfer(learner, sessionId, timeoutMillis, false);")),
             mutant(
                     Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
                     new Edit(PIPELINE, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),

@@ -7,9 +7,6 @@ import java.util.Map;
 public final class GatewayMistakes {
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
             Map.entry(
-                    Mutant.RELAY_SENDS_A_WRITE_BEHIND_A_READ,
-                    List.of(new Edit("relay", "RequestQueue", "last.kind() == Kind.WRITE && ", ""))),
-            Map.entry(
                     Mutant.RELAY_REPEATS_DELIVERED_EVENTS,
                     List.of(new Edit("relay", "ConnectionState", "return false;", "return true;"))),
             Map.entry(
@@ -23,10 +20,10 @@ public final class GatewayMistakes {
                     List.of(new Edit(
                             "relay",
                             "SessionRelay",
-                            "requests.add(Request.of(frame, now), connect().timeoutMillis());",
-                            "if (Request.of(frame, now).is(OpCode.PING)) { effects.sendToClient(java.nio.ByteBuffer.allocate(20)"
+                            "stream.requests().add(Request.of(frame, now), connect().timeoutMillis());",
+                            "if (Request.of(frame, now).is(io.zookit.model.OpCode.PING)) { effects.sendToClient(java.nio.ByteBuffer.allocate(20)"
                                     + ".putInt(16).putInt(Xid.PING).array()); return; }"
-                                    + " requests.add(Request.of(frame, now), connect().timeoutMillis());"))),
+                                    + " stream.requests().add(Request.of(frame, now), connect().timeoutMillis());"))),
             Map.entry(
                     Mutant.MOVE_IGNORES_A_NEWER_CONNECTION,
                     List.of(new Edit("pipeline", "MoveHistory", "MoveRecords.supersedes(other, token)", "false"))),
@@ -45,7 +42,11 @@ public final class GatewayMistakes {
                             "true"))),
             Map.entry(
                     Mutant.RELAY_HIDES_A_DELIBERATE_CLOSE,
-                    List.of(new Edit("relay", "SessionRelay", "notice.kind() == RelayNotice.Kind.CLOSE", "false"))),
+                    List.of(new Edit(
+                            "relay",
+                            "SessionRelay",
+                            "if (notice.kind() == RelayNotice.Kind.CLOSE) {",
+                            "if (false) {"))),
             Map.entry(
                     Mutant.UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT,
                     List.of(new Edit("pipeline", "AcceptStage", "gateways.trusts(identities, schemes)", "true"))),
@@ -58,7 +59,17 @@ public final class GatewayMistakes {
                             "placed.forward(peer); if (placed.isForwarded()) { return null; }"))),
             Map.entry(
                     Mutant.MOVE_TAKES_AN_UNKNOWN_WRITE_FOR_UNEXECUTED,
-                    List.of(new Edit("relay", "ConnectionState", "requests.oldestIs(Kind.WRITE)", "false"))));
+                    List.of(new Edit("relay", "ConnectionState", "requests.hasWrites()", "false"))),
+            Map.entry(
+                    Mutant.MOVE_REPEATS_A_READ_IN_THE_PRESENT,
+                    List.of(new Edit(
+                            "operation",
+                            "WatchReplay",
+                            "|| earlier == null",
+                            "|| earlier == null || earlier.zxid() > 0"))),
+            Map.entry(
+                    Mutant.RELAY_GIVES_UP_A_USABLE_CONNECTION,
+                    List.of(new Edit("relay", "SessionRelay", "hasMember() && !deferredClose", "false"))));
 
     private GatewayMistakes() {}
 

@@ -236,8 +236,6 @@ public enum Mutant {
     READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
 
     // Moving sessions.
-    /** A relay does not hold a write behind a read, so the resent read sees it. */
-    RELAY_SENDS_A_WRITE_BEHIND_A_READ,
     /** A relay delivers the events of an interrupted transaction twice. */
     RELAY_REPEATS_DELIVERED_EVENTS,
     /** A relay assumes that an event is the last of its transaction. */
@@ -262,6 +260,10 @@ public enum Mutant {
     FORWARDED_CLIENT_HAS_THE_GATEWAYS_IDENTITY,
     /** A member executes a resent write although it may have discarded its outcome. */
     MOVE_TAKES_AN_UNKNOWN_WRITE_FOR_UNEXECUTED,
+    /** A member responds to a resent read with the current state, although a later write was executed. */
+    MOVE_REPEATS_A_READ_IN_THE_PRESENT,
+    /** A relay disconnects its client after a refusal, although its member still has the session. */
+    RELAY_GIVES_UP_A_USABLE_CONNECTION,
 
     // Damage and repair.
     /** A server accepts a log that ends before a zxid that was durable. */

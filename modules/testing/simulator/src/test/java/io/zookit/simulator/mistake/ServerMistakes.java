@@ -122,8 +122,9 @@ final class ServerMistakes {
                             new Edit(
                                     PIPELINE,
                                     "SessionLifecycle",
-                                    "else if (session != null && session.isLocal())",
-                                    "else if (session != null && (session.isLocal() || request.lastZxidSeen() > state.tree().lastZxid()))"))),
+                                    "switch (action)",
+                                    "switch (action.compareTo(Resumption.Action.ATTACH) > 0 && session != null"
+                                            + " && request.lastZxidSeen() > state.tree().lastZxid() ? Resumption.Action.ATTACH : action)"))),
             entry(
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
                     List.of(new Edit(PIPELINE, "ConnectionRetention", "runQueue.retry(connection, undecided);", ""))),
@@ -136,8 +137,8 @@ final class ServerMistakes {
                             new Edit(
                                     PIPELINE,
                                     "SessionLifecycle",
-                                    "role.fencesSessions() && (session",
-                                    "role.fencesSessions() && !role.leads() && (session"),
+                                    "logsMoves = role.fencesSessions();",
+                                    "logsMoves = role.fencesSessions() && !role.leads();"),
                             new Edit(PIPELINE, "SessionLifecycle", "forwarder.awaitEarlierWrites(connection);", ""))),
             entry(
                     Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER,

@@ -1,0 +1,144 @@
+package io.zookit.pipeline.session;
+
+import io.zookit.model.Txn;
+import io.zookit.operation.WatchReplay;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.MoveRefusal;
+import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.session.PendingConnects.Awaited;
+import io.zookit.pipeline.session.PendingConnects.Connect;
+import io.zookit.pipeline.state.MoveHistory;
+import io.zookit.pipeline.state.MoveRecords;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.tree.RecentChanges;
+import io.zookit.tree.RecentVersions;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.RelayConnect.Move;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admits or refuses the conditional move of a relay. An admitted move is logged like any reconnect, and {@code
+ * MoveReplay} then continues the old connection's output from the relay's cursor. The client cannot notice this:
+ *
+ * <ol>
+ *   <li><b>A write executes once.</b> A write of the old connection executes before the move, or never (see {@code
+ *       SessionTransitions}). When the move has been applied here, the {@link MoveHistory} therefore lists every write
+ *       after the cursor that will ever execute. The replay responds to those from the history, and executes a resent
+ *       write only after the last of them. If the history is incomplete, or the replay does not finish, nothing is
+ *       executed.
+ *   <li><b>A read keeps its position.</b> One that precedes an executed write sees the state before that write. Any
+ *       other read follows all executed writes, and sees the current state.
+ *   <li><b>No event is lost or reordered.</b> The watches are restored as they were at the cursor, and the recent changes
+ *       are fired against them in zxid order, interleaved with the responses.
+ *   <li><b>A move never displaces a newer connection.</b> This member checks the moves that it has applied since the
+ *       cursor, and the leader checks the rest.
+ *   <li><b>A refusal leaves the old connection usable.</b> Only a move that the leader accepts fences connections on
+ *       other members. Everything that the replay needs is therefore checked first.
+ * </ol>
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class RelayMoves {
+    private final ReplicaState state;
+    private final ServerRole role;
+    private final PendingConnects connects;
+    private final SessionLeases leases;
+    private final ReplyStage replies;
+    private final boolean extendsMultiRead;
+
+    /** @param extendsMultiRead whether this member has the extended form of multiRead */
+    public RelayMoves(
+            ServerContext server,
+            PendingConnects connects,
+            SessionLeases leases,
+            ReplyStage replies,
+            boolean extendsMultiRead) {
+        this.state = server.state();
+        this.role = server.role();
+        this.connects = connects;
+        this.leases = leases;
+        this.replies = replies;
+        this.extendsMultiRead = extendsMultiRead;
+    }
+
+    /** Prepares the replay and returns true, or refuses the move. The session's password must be valid. */
+    boolean admit(ConnectRequest request, Connect connect, Move move) {
+        ClientConnection connection = connect.connection();
+        Txn rejection = role.fencesSessions()
+                ? state.history().refusal(request.sessionId(), move.cursor(), connect.token())
+                : MoveRecords.UNSUPPORTED;
+        if (rejection != null) {
+            refuse(connection, request.sessionId(), rejection);
+            return false;
+        }
+        MoveRefusal refusal = refusal(request, connect, move);
+        if (refusal != null) {
+            replies.refuseMove(connection, refusal);
+            return false;
+        }
+        connection
+                .relay()
+                .beginMove(new WatchReplay(move.cursor(), state.tree().options().hashSalt()));
+        return true;
+    }
+
+    /** Returns why this member cannot continue a relay's connection, or {@code null} if it can. */
+    private @Nullable MoveRefusal refusal(ConnectRequest request, Connect connect, Move move) {
+        long sessionId = request.sessionId();
+        if (state.localSessions().find(sessionId) != null) {
+            return MoveRefusal.temporary("the reconnects of this session are not logged");
+        } else if (move.cursor() > Math.max(state.tree().lastZxid(), role.epochZxid())) {
+            return MoveRefusal.temporary("the member is behind");
+        } else if (move.has(Move.OPTIONAL) && leases.isOverdue()) {
+            return MoveRefusal.temporary("the member's leader does not respond");
+        } else if (connect.timeoutMillis() != request.timeoutMillis()) {
+            return MoveRefusal.permanent("the member does not allow the session's timeout");
+        } else if (!connects.hasCurrentPassword(request)) {
+            // The client must reconnect to get the new one, before the members stop accepting the old one.
+            return MoveRefusal.permanent("the member issues another session password");
+        } else if (connect.connection().input().usesExtendedMultiRead() && !extendsMultiRead) {
+            return MoveRefusal.permanent("the member lacks a protocol extension that the session uses");
+        } else if (move.hasWatches() && !hasEvents(move)) {
+            return MoveRefusal.permanent("the member does not have the missed events");
+        } else if (move.hasWrites() && !state.history().writes().isCompleteAfter(sessionId, move.cursor())) {
+            return MoveRefusal.permanent("the member does not have the outcomes of the writes");
+        } else if (move.has(Move.READS_BEFORE_WRITES) && !hasVersions(sessionId, move)) {
+            return MoveRefusal.permanent("the member does not have the state before the writes");
+        }
+        boolean contested = connects.find(Awaited.MOVE, sessionId).stream()
+                .anyMatch(other -> MoveRecords.supersedes(other.token(), connect.token()));
+        return contested ? MoveRefusal.temporary("another connection is resuming the session") : null;
+    }
+
+    /** The margin covers the changes that are applied until the replay, after which the old connection is lost. */
+    private boolean hasEvents(Move move) {
+        RecentChanges changes = state.tree().recentChanges();
+        return move.has(Move.OPTIONAL)
+                ? changes.isKnownWithMargin(move.cursor())
+                : move.cursor() >= changes.knownAfter();
+    }
+
+    private boolean hasVersions(long sessionId, Move move) {
+        MoveHistory.Write first = state.history().writes().next(sessionId, move.cursor());
+        RecentVersions versions = state.tree().recentVersions();
+        return first == null
+                || (move.has(Move.OPTIONAL) ? versions.coversWithMargin(first.zxid()) : versions.covers(first.zxid()));
+    }
+
+    /** Responds to a conditional move that this member or the leader has rejected with one of the {@link MoveRecords}. */
+    void refuse(ClientConnection connection, long sessionId, Txn rejection) {
+        if (rejection.equals(MoveRecords.EXPIRED)) {
+            connects.refuse(connection, sessionId);
+        } else if (rejection.equals(MoveRecords.SUPERSEDED)) {
+            replies.refuseMove(connection, MoveRefusal.ofAllMembers("the session has a newer connection"));
+        } else if (rejection.equals(MoveRecords.UNSUPPORTED)) {
+            // Other members have the same leader, so further attempts would only delay the client's own reconnect.
+            replies.refuseMove(connection, MoveRefusal.ofAllMembers("the leader does not support moves"));
+        } else {
+            replies.refuseMove(
+                    connection, MoveRefusal.permanent("the member or its leader cannot rule out a newer connection"));
+        }
+    }
+}

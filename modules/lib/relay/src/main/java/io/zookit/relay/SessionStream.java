@@ -1,0 +1,100 @@
+package io.zookit.relay;
+
+import io.zookit.model.OpCode;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
+import io.zookit.wire.Xid;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** The requests, responses and events of a session, across the members that serve it in turn. */
+final class SessionStream {
+    /** Stops a request that makes each member reset the connection. */
+    private static final int RESENDS_MAX = 8;
+
+    /** What a frame from the member means for the connection. */
+    enum Progress {
+        NONE,
+        /** The member has sent everything that the previous connection had missed. */
+        REPLAYED,
+        /** The member has rejected a credential or a watch. */
+        NOT_RESTORED,
+        SESSION_CLOSED
+    }
+
+    private final RelayEffects<?> effects;
+    private final RequestQueue requests = new RequestQueue();
+    private final ConnectionState state;
+    private boolean passesRenewalKeys;
+    private int resends;
+
+    SessionStream(RelayEffects<?> effects, long retainedBytesMax) {
+        this.effects = effects;
+        this.state = new ConnectionState(retainedBytesMax, requests);
+    }
+
+    RequestQueue requests() {
+        return requests;
+    }
+
+    ConnectionState state() {
+        return state;
+    }
+
+    /** Sets whether the client understands a renewal key in the response to an auth packet. */
+    void passesRenewalKeys(boolean passes) {
+        passesRenewalKeys = passes;
+    }
+
+    /** Sends the requests that may be in flight together. */
+    void sendRequests() {
+        Request next;
+        while ((next = requests.nextToSend(state.overlap())) != null) {
+            state.sent(next);
+            effects.sendToMember(next.frame());
+        }
+    }
+
+    /** Sends a new member what it needs to continue. */
+    void replay() {
+        resends += requests.oldest() == null ? 0 : 1;
+        state.replay(effects::sendToMember);
+    }
+
+    /** Handles a frame other than a {@link RelayNotice}, from after its xid. */
+    Progress received(byte[] frame, int xid, JuteReader reader) {
+        long zxid = reader.readLong();
+        int error = reader.readInt();
+        if (xid == Xid.NOTIFICATION) {
+            if (state.event(zxid, reader)) {
+                effects.sendToClient(frame);
+            }
+            return Progress.NONE;
+        }
+        state.advance(zxid);
+        if (state.restoredCredential(zxid) || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME) {
+            if (error != 0) {
+                return Progress.NOT_RESTORED;
+            }
+            return xid == Xid.RELAY_RESUME ? Progress.REPLAYED : Progress.NONE;
+        }
+        Request request = requests.complete(xid);
+        state.completed(request, zxid, error, reader);
+        resends = 0;
+        effects.sendToClient(request.authenticates() && zxid < 0 && !passesRenewalKeys ? withoutZxid(frame) : frame);
+        return request.is(OpCode.CLOSE_SESSION) && error == 0 ? Progress.SESSION_CLOSED : Progress.NONE;
+    }
+
+    private static byte[] withoutZxid(byte[] frame) {
+        return ByteBuffer.wrap(frame.clone()).putLong(2 * Integer.BYTES, 0).array();
+    }
+
+    /** Returns why the session cannot be moved now, or {@code null} if it can. */
+    @Nullable
+    String obstacle(int attempts) {
+        return resends >= RESENDS_MAX || attempts == RelayConnect.Move.ATTEMPT_MAX
+                ? "the session has moved too often"
+                : state.obstacle();
+    }
+}

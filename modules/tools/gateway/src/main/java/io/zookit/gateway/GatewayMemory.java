@@ -1,0 +1,85 @@
+package io.zookit.gateway;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+
+/**
+ * Keeps the memory of all connections within a limit, in three steps. It first shrinks their buffers, which pauses the
+ * fastest senders. It then discards the largest copies of watches, whose sessions can no longer move. It closes a
+ * connection only if that is not enough.
+ */
+final class GatewayMemory {
+    /** Discarding a smaller copy would not free enough to be worth a later disconnect. */
+    private static final int RELEASED_BYTES_MIN = 4 << 10;
+
+    private final Collection<ClientHandler> clients;
+    private final long bytesMax;
+    private final long retainedBytesMax;
+    private long bufferedBytes;
+    private long retainedBytes;
+    private long nextReleaseBytes;
+    private boolean enforcing;
+
+    /** @param clients a view of all connections */
+    GatewayMemory(Collection<ClientHandler> clients, long bytesMax) {
+        this.clients = clients;
+        this.bytesMax = bytesMax;
+        this.retainedBytesMax = bytesMax / 4 * 3;
+    }
+
+    void add(long buffered, long retained) {
+        bufferedBytes += buffered;
+        retainedBytes += retained;
+    }
+
+    long bytes() {
+        return bufferedBytes + retainedBytes;
+    }
+
+    long bytesMax() {
+        return bytesMax;
+    }
+
+    /** Returns whether connections should buffer as little as possible. */
+    boolean isLow() {
+        return bufferedBytes > (bytesMax - retainedBytes) / 2;
+    }
+
+    void enforceLimits() {
+        if (enforcing || (bytes() <= bytesMax && retainedBytes <= Math.max(retainedBytesMax, nextReleaseBytes))) {
+            return;
+        }
+        enforcing = true;
+        try {
+            // Output may have been written since it was charged.
+            clients.forEach(ClientHandler::charge);
+            releaseCopies();
+            while (bytes() > bytesMax) {
+                Collections.max(clients, Comparator.comparingLong(each -> each.bufferedBytes() + each.retainedBytes()))
+                        .evict();
+            }
+        } finally {
+            enforcing = false;
+        }
+    }
+
+    private void releaseCopies() {
+        // The margin keeps the next search, which sorts all connections, from following at once.
+        long marginBytes = bytesMax / 32;
+        long allowedBytes = Math.min(retainedBytesMax, bytesMax - bufferedBytes);
+        if (retainedBytes > allowedBytes) {
+            clients.stream()
+                    .filter(client -> client.retainedBytes() >= RELEASED_BYTES_MIN)
+                    .sorted(Comparator.comparingLong(ClientHandler::retainedBytes)
+                            .reversed())
+                    .toList()
+                    .forEach(client -> {
+                        if (retainedBytes > allowedBytes - marginBytes) {
+                            client.releaseRetained();
+                        }
+                    });
+        }
+        nextReleaseBytes = retainedBytes > retainedBytesMax ? retainedBytes + marginBytes : 0;
+    }
+}
