@@ -148,3 +148,30 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.cronjob }} has not completed a backup for {{ $value | humanizeDuration }}."
+  # For session gateways. Scrape them in a job whose name does not start with "zookeeper" or contain "zookit".
+  - name: zookeeper-gateway
+    rules:
+      - alert: ZooKeeperGatewayWithoutMembers
+        expr: 'gateway_members_available == 0'
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The gateway {{ $labels.instance }} reaches no member that serves clients."
+      - alert: ZooKeeperGatewayPausesClients
+        expr: 'gateway_longest_pause_seconds > 3'
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "A client of the gateway {{ $labels.instance }} has waited {{ $value | humanizeDuration }} for a member."
+      - alert: ZooKeeperGatewayCannotMoveSessions
+        expr: 'gateway_unmovable_sessions > 0'
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A restart of a member would disconnect {{ $value }} clients of the gateway {{ $labels.instance }}."
+      - alert: ZooKeeperGatewayDisconnectsClients
+        expr: 'increase(gateway_disconnects_total{cause=~"memory_limit|connection_limit|not_movable"}[15m]) > 0'
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "The gateway {{ $labels.instance }} has disconnected clients: {{ $labels.cause }}."

@@ -48,12 +48,15 @@ class MonitoringRulesTest {
                 ROOT.resolve("modules/core/monitoring/src/main/resources/io/zookit/monitoring/metrics/metrics.txt"));
         String process = SourceTree.textOf(ROOT.resolve(
                 "plugins/metrics-prometheus/src/main/java/io/zookit/metrics/prometheus/ProcessMetrics.java"));
+        String gateway = SourceTree.textOf(
+                ROOT.resolve("modules/tools/gateway/src/main/java/io/zookit/gateway/GatewayMetrics.java"));
         String summary = name.replaceFirst("_(sum|count)$", "");
         return Pattern.compile("(?m)^\\S+ " + name + " ").matcher(catalogue).find()
                 || Pattern.compile("(?m)^summary\\S* " + summary + " ")
                         .matcher(catalogue)
                         .find()
                 || process.contains("\"" + name + "\"")
+                || gateway.contains("\"" + name + "\"")
                 || process.contains("\"" + name.substring(0, name.lastIndexOf('_') + 1) + "\"");
     }
 
