@@ -19,7 +19,8 @@ class RepairSimulationTest {
     private static final int SOAK_SEEDS = 600;
 
     /** Offsets into the range: seeds that once failed, detect a mutant, or have rare events. */
-    private static final long[] OFFSETS = {0, 5, 15, 24, 28, 35, 37, 39, 64, 92, 96, 131, 140, 152, 186, 286};
+    private static final long[] OFFSETS = {0, 5, 15, 24, 28, 35, 37, 39, 64, 92, 96, 131, 140, 152, 186, 286, 10_001_124
+    };
 
     @Test
     void membersRepairThemselvesUnderFaults() {

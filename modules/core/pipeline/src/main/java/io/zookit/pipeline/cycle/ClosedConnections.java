@@ -84,10 +84,14 @@ public final class ClosedConnections {
             }
         }
         boolean electing = !server.role().serves() || waitsForLeader.getAsBoolean();
-        if (!server.role().isStandalone()
-                && (electing || wasElecting || term != server.role().term())) {
+        boolean elected = !electing && (wasElecting || term != server.role().term());
+        if (!server.role().isStandalone() && (electing || elected)) {
             closing.replaceAll((connection, interrupted) -> true);
             completing.forEach(responses::abandon);
+        }
+        if (!server.role().isStandalone() && elected) {
+            // The new role does not retry their requests either, but their sockets may close only later.
+            accept.connections().stream().filter(ClientConnection::isAbandoned).forEach(responses::abandon);
         }
         wasElecting = electing;
         term = server.role().term();
