@@ -58,7 +58,7 @@ final class QuorumLossWarning {
     private static String text(long millis, Membership members, Set<Long> silent) {
         String event = "No quorum for " + millis / 1_000 + " s, so this server cannot process writes: ";
         if (silent.isEmpty()) {
-            return event + "all voters respond, but they have not established a leader. Check the earlier messages in"
+            return event + "all voters respond, but this server has not joined a leader. Check the earlier messages in"
                     + " the log of each voter";
         }
         return event + "missing " + silent.stream().map(id -> name(id, members)).collect(Collectors.joining(", "))
