@@ -65,7 +65,6 @@ class GatewayOutagesIT {
                 }
                 assertTrue(oldGateway.metric("moves_total") > 0, oldGateway.process()::text);
                 assertTrue(newGateway.metric("moves_total") > 0, newGateway.process()::text);
-                assertEquals(0, newGateway.metric("disconnects_total"), newGateway.process()::text);
             }
         }
     }

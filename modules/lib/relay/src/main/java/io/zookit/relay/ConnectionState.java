@@ -182,9 +182,11 @@ final class ConnectionState {
         if (pinned != null) {
             return RequestQueue.Overlap.ANY;
         }
-        return (flags & RelayNotice.REPLAYS_READS) != 0
-                ? RequestQueue.Overlap.REPEATABLE_READS
-                : RequestQueue.Overlap.WRITES;
+        return memberReplaysReads() ? RequestQueue.Overlap.REPEATABLE_READS : RequestQueue.Overlap.WRITES;
+    }
+
+    boolean memberReplaysReads() {
+        return (flags & RelayNotice.REPLAYS_READS) != 0;
     }
 
     /** @param optional whether the old connection remains usable after a refusal */

@@ -81,6 +81,9 @@ public final class SessionRelay<M> {
     private long silenceEndMillis;
     private boolean readPaused;
 
+    /** Whether a CLOSE is no reason to give up: the member is leaving, or may be fenced by an attempt of this relay. */
+    private boolean expectsClose;
+
     // The move, which lasts until the end of its replay.
     private @Nullable Move<M> move;
     private Step step = Step.NONE;
@@ -216,7 +219,9 @@ public final class SessionRelay<M> {
 
     private void memberNotice(RelayNotice notice, long now) {
         stream.state().notice(notice);
-        if (notice.kind() == RelayNotice.Kind.CLOSE) {
+        if (notice.kind() == RelayNotice.Kind.CLOSE && expectsClose) {
+            memberClosed(now);
+        } else if (notice.kind() == RelayNotice.Kind.CLOSE) {
             close(CloseCause.CLOSED_BY_MEMBER, notice.reason());
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && phase == Phase.REPLAYING) {
             M refusing = Objects.requireNonNull(member);
@@ -226,6 +231,7 @@ public final class SessionRelay<M> {
                 retry(MoveCause.REFUSED, now);
             }
         } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
+            expectsClose = true;
             stay();
             drain(MoveCause.MEMBER_LEAVING, now);
         }
@@ -445,6 +451,7 @@ public final class SessionRelay<M> {
         member = candidate;
         phase = next;
         readPaused = false;
+        expectsClose = false;
         enter(Step.NONE, NEVER);
         memberReceiving(now);
         effects.promote();
@@ -477,6 +484,10 @@ public final class SessionRelay<M> {
     /** Schedules the next attempt, and then catches up with the member, which may make that attempt unnecessary. */
     private void attemptFailed(MoveCause reason, long now) {
         effects.cancel(reason);
+        // The attempt may still take effect. Members that replay reads then send LEAVE, and earlier builds CLOSE.
+        expectsClose |= step == Step.HANDSHAKING
+                && reason != MoveCause.REFUSED
+                && !stream.state().memberReplaysReads();
         enter(Step.BACKOFF, now + move().failed(reason));
         if (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED) {
             stay();

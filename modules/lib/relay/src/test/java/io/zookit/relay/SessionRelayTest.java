@@ -339,6 +339,25 @@ class SessionRelayTest {
     }
 
     @Test
+    void theCloseOfALeavingMemberDoesNotEndTheMove() {
+        notice(Kind.LEAVE, 0);
+        refuse(Kind.LEAVE, 0);
+        notice(Kind.CLOSE, 0);
+        accept();
+        assertEquals(List.of(), closes);
+    }
+
+    @Test
+    void anEarlierBuildThatIsFencedByAnAbandonedAttemptDoesNotEndTheSession() {
+        relay.move(now);
+        relay.candidateConnected(now);
+        relay.candidateClosed(now);
+        notice(Kind.CLOSE, 0);
+        assertEquals(2, accept().move().attempt());
+        assertEquals(List.of(), closes);
+    }
+
+    @Test
     void withoutAMemberAPermanentRefusalEndsTheSearchEarly() {
         relay.memberClosed(now);
         refuse(Kind.LEAVE, RelayNotice.PERMANENT);

@@ -239,6 +239,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         private boolean closedByPeer;
         private boolean ended;
         private boolean superseded;
+        private boolean isLeaving;
 
         /** Whether the member has sent something after which a direct connection would end too. */
         private boolean mayEndSession;
@@ -285,10 +286,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                 throw GatewayScenario.violation(number, "is not trusted, but has forwarded its client");
             }
             if (member == this) {
-                boolean mayDefer = candidate != null;
+                boolean mayIgnore = candidate != null || isLeaving;
+                isLeaving |= notice == RelayNotice.Kind.LEAVE;
                 mayEndSession |= notice == RelayNotice.Kind.CLOSE || (notice == null && closesSession);
                 relay.memberFrame(frame, now());
-                if (notice == RelayNotice.Kind.CLOSE && !mayDefer && !closed) {
+                if (notice == RelayNotice.Kind.CLOSE && !mayIgnore && !closed) {
                     throw GatewayScenario.violation(number, "has hidden a deliberate close");
                 }
             } else {

@@ -45,8 +45,8 @@ public final class GatewayMistakes {
                     List.of(new Edit(
                             "relay",
                             "SessionRelay",
-                            "if (notice.kind() == RelayNotice.Kind.CLOSE) {",
-                            "if (false) {"))),
+                            "RelayNotice.Kind.CLOSE && expectsClose",
+                            "RelayNotice.Kind.CLOSE"))),
             Map.entry(
                     Mutant.UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT,
                     List.of(new Edit("pipeline", "AcceptStage", "gateways.trusts(identities, schemes)", "true"))),
