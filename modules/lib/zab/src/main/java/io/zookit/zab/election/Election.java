@@ -47,6 +47,9 @@ public final class Election {
      */
     private static final String LEADER_SILENT = "#leaderSilent\n";
 
+    /** A comment line by which a candidate signals {@link ActiveRole#needsAbstainers}. */
+    private static final String NEEDS_ABSTAINERS = "#needsAbstainers\n";
+
     private record LastNotification(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
 
     private final ZabSettings settings;
@@ -208,7 +211,7 @@ public final class Election {
 
     private void sendNotification(long serverId, long ofRound, String comment) {
         String comments = role.get().suspectsLeader() ? comment + LEADER_SILENT : comment;
-        byte[] text = configText(comments);
+        byte[] text = configText(role.get().needsAbstainers() ? comments + NEEDS_ABSTAINERS : comments);
         linkMonitor.recordSent(serverId, clock.nowMillis());
         PeerState state = role.get().state();
         if (members.selfIsShadow()) {
@@ -305,6 +308,10 @@ public final class Election {
 
     public static boolean suspectsLeader(ElectionNotification vote) {
         return textOf(vote).contains(LEADER_SILENT);
+    }
+
+    static boolean needsAbstainers(ElectionNotification vote) {
+        return textOf(vote).contains(NEEDS_ABSTAINERS);
     }
 
     private static String textOf(ElectionNotification vote) {

@@ -253,6 +253,14 @@ public final class Looking extends ActiveRole {
 
     @Override
     public void voteReceived(long serverId, ElectionNotification vote) {
+        boolean neededAbstainers = needsAbstainers();
+        count(serverId, vote);
+        if (!neededAbstainers && !hasEnded() && needsAbstainers()) {
+            election.notifyVoters();
+        }
+    }
+
+    private void count(long serverId, ElectionNotification vote) {
         election.eligibility().voteArrived();
         if (voting && unableToLead && !election.eligibility().cannotLead()) {
             voteAgain();
@@ -358,24 +366,44 @@ public final class Looking extends ActiveRole {
                 best = vote;
             }
         }
-        if (best == null || members.quorum().holds(ofRound::containsKey)) {
+        ElectionNotification ofCandidate = best == null ? null : ofRound.get(best.leader());
+        boolean isNeeded = ofCandidate != null && Election.needsAbstainers(ofCandidate);
+        if (best == null || (!isNeeded && members.quorum().holds(ofRound::containsKey))) {
             return false;
         }
         if (election.eligibility().isDamaged()) {
             // The others have every committed transaction only if each quorum includes one of them, as with two voters.
             LongPredicate lacksData = id -> !ofRound.containsKey(id);
-            return !members.activeQuorum().holds(lacksData) && members.proposed() == null && repair();
+            return (isNeeded || (!members.activeQuorum().holds(lacksData) && members.proposed() == null)) && repair();
         }
         election.eligibility().help(best.leader());
         propose(best);
         return true;
     }
 
+    @Override
+    public boolean needsAbstainers() {
+        if (!voting || members.newest() == members.active() || election.vote().leader() != members.self()) {
+            return false;
+        }
+        LongPredicate votes = id -> id == members.self() || isLooking(id);
+        // An observer that lacks the reconfiguration has acknowledged nothing as a voter.
+        LongPredicate mayHaveMore = id -> abstaining.contains(id) && !election.onlyObserves(id);
+        return members.voters().stream().allMatch(id -> votes.test(id) || abstaining.contains(id))
+                && members.voters().stream().anyMatch(mayHaveMore::test)
+                && !members.quorum().holds(id -> votes.test(id) && !election.onlyObserves(id))
+                && !members.activeQuorum().holds(mayHaveMore)
+                && !members.newestQuorum().holds(mayHaveMore);
+    }
+
+    private boolean isLooking(long voter) {
+        ElectionNotification received = ofRound.get(voter);
+        return received != null && received.state() == PeerState.LOOKING;
+    }
+
     private boolean hasEveryVoterResponded() {
         for (long voter : members.voters()) {
-            ElectionNotification received = ofRound.get(voter);
-            boolean votes = received != null && received.state() == PeerState.LOOKING;
-            if (voter != members.self() && !votes && !withoutData.contains(voter)) {
+            if (voter != members.self() && !isLooking(voter) && !withoutData.contains(voter)) {
                 return false;
             }
         }

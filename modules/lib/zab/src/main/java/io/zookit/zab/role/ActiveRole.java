@@ -142,4 +142,12 @@ public class ActiveRole {
     public void request(QuorumMessage request) {}
 
     public void respond(long link, QuorumMessage response) {}
+
+    /**
+     * Returns whether this candidate cannot get the quorums of a pending reconfiguration without the voters that have lost
+     * their data, although every voter has responded. Those voters may not know of the reconfiguration.
+     */
+    public boolean needsAbstainers() {
+        return false;
+    }
 }
