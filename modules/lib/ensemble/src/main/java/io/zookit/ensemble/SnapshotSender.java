@@ -58,9 +58,7 @@ final class SnapshotSender implements Outgoing {
         } catch (StorageException e) {
             // The snapshot is corrupt or on an unreadable part of the disk, so a retry would fail too.
             LOG.error(
-                    "Cannot send the snapshot at zxid {}; creating a new snapshot: {}",
-                    Zxid.text(zxid),
-                    e.getMessage());
+                    "Cannot send the snapshot at zxid {}; using another snapshot: {}", Zxid.text(zxid), e.getMessage());
             bridge.report(node -> damaged.accept(zxid));
             throw new IOException("the snapshot cannot be read", e);
         }

@@ -6,9 +6,11 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;
 import io.zookit.zab.ZabNode;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +31,8 @@ final class StateTransfer {
     /** The transfers that are waiting for a new snapshot, by link id. */
     private final Map<Long, Request> waiting = new LinkedHashMap<>();
 
-    /** The zxid of the newest snapshot if it could not be read for sending, otherwise 0. */
-    private long damagedZxid;
+    /** The zxids of the snapshots that could not be read for sending, since the last one was taken. */
+    private final Set<Long> damaged = new HashSet<>();
 
     private record Request(long link, long atLeastZxid, boolean blocks) {}
 
@@ -63,18 +65,27 @@ final class StateTransfer {
             return;
         }
         long newest = history.newestSnapshot();
-        if (newest != 0 && newest == damagedZxid) {
-            takeSnapshot(name, Math.max(newest, atLeastZxid), blocks);
+        if (newest != 0 && damaged.contains(newest)) {
+            // A leader without a quorum cannot take a new snapshot, but an older one and the log may do.
+            long older = history.newestSnapshotExcept(damaged);
+            if (older != 0 && older >= Math.max(atLeastZxid, history.afterZxid())) {
+                sendStored(link, name, older, blocks);
+            } else {
+                takeSnapshot(name, Math.max(newest, atLeastZxid), blocks);
+            }
         } else if (newest >= atLeastZxid && newest != 0) {
-            LOG.info("Sending snapshot at zxid {} to {}", Zxid.text(newest), link.peer());
-            link.send(
-                    new SnapshotSender(storage.snapshots(), bridge, name, newest, blocks, zxid -> damagedZxid = zxid));
+            sendStored(link, name, newest, blocks);
         } else if (atLeastZxid == 0) {
             // There is no snapshot, so the log is complete. Send the initial state; the log follows.
             link.send(new SnapshotSender(storage.snapshots(), bridge, name, 0, false, zxid -> {}));
         } else {
             takeSnapshot(name, atLeastZxid, blocks);
         }
+    }
+
+    private void sendStored(TransferLink link, long name, long zxid, boolean blocks) {
+        LOG.info("Sending snapshot at zxid {} to {}", Zxid.text(zxid), link.peer());
+        link.send(new SnapshotSender(storage.snapshots(), bridge, name, zxid, blocks, damaged::add));
     }
 
     private void takeSnapshot(long name, long atLeastZxid, boolean blocks) {
@@ -108,7 +119,7 @@ final class StateTransfer {
 
     /** Resumes the waiting transfers after the replica has taken a snapshot. */
     void snapshotTaken() {
-        damagedZxid = 0;
+        damaged.clear();
         retryWaiting();
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -290,6 +291,14 @@ public final class StoredHistory {
     public long newestSnapshot() {
         List<Long> zxids = storage.snapshots().zxids();
         return zxids.isEmpty() ? 0 : zxids.get(0);
+    }
+
+    /** Like {@link #newestSnapshot}, but ignores some snapshots. */
+    long newestSnapshotExcept(Set<Long> ignored) {
+        return storage.snapshots().zxids().stream()
+                .filter(zxid -> !ignored.contains(zxid))
+                .findFirst()
+                .orElse(0L);
     }
 
     private History history() {

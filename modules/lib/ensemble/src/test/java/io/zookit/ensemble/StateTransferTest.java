@@ -21,6 +21,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
+import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.ZabNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -127,6 +128,33 @@ class StateTransferTest {
     void unreadableSnapshotTriggersANewSnapshot() {
         failure = new StorageException("snapshot: cannot be read", new IOException("Input/output error"));
         anotherSnapshotIsTaken();
+    }
+
+    @Test
+    void anOlderSnapshotReplacesACorruptOneIfTheLogFollowsIt() {
+        long older = ZXID - 5;
+        try (SnapshotWriter writer = storage.snapshots().write(older)) {
+            writer.end(null);
+        }
+        for (long zxid = older + 1; zxid <= ZXID; zxid++) {
+            storage.log().append(zxid, new byte[8]);
+        }
+        storage.log().sync();
+        failure = new CorruptStorageException("a bit has changed");
+        snapshotIsTaken();
+        assertThrows(IOException.class, () -> sent.get(0).writeNext(OUTPUT));
+        reports.forEach(report -> report.accept(null));
+
+        transfer.sendSnapshot(LEARNER, 0, true);
+
+        assertEquals(List.of(ZXID), wanted);
+        List<Object> written = new ArrayList<>();
+        TransferOutput recording = of(TransferOutput.class, (method, arguments) -> {
+            written.add(arguments == null ? method : arguments[0]);
+            return null;
+        });
+        assertThrows(IOException.class, () -> sent.get(1).writeNext(recording));
+        assertEquals(new QuorumMessage.Snap(older), written.get(0));
     }
 
     private void anotherSnapshotIsTaken() {
