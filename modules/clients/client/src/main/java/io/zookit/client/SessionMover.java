@@ -143,7 +143,7 @@ final class SessionMover implements RelayEffects<Endpoint> {
     }
 
     @Override
-    public void memberUnresponsive() {
+    public void memberUnresponsive(boolean cutOff) {
         LOG.debug("Server {} does not respond", Objects.requireNonNull(member).endpoint());
     }
 

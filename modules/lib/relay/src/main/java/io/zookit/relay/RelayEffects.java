@@ -17,8 +17,12 @@ public interface RelayEffects<M> {
     /** Sends a frame on the member connection. Does nothing if that has ended. */
     void sendToMember(byte[] frame);
 
-    /** Reports that the member has shown no sign of life for a while. New connections should avoid it. */
-    void memberUnresponsive();
+    /**
+     * Reports that the member has been unresponsive for a while. New connections should avoid it.
+     *
+     * @param cutOff whether it still sends heartbeats, but does not reach its leader
+     */
+    void memberUnresponsive(boolean cutOff);
 
     /** Closes the member connection. The relay must receive no further call for it. */
     void disconnect(MoveCause cause);

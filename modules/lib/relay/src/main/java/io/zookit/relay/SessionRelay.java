@@ -78,6 +78,7 @@ public final class SessionRelay<M> {
     private Phase phase = Phase.NEW;
     private @Nullable M member;
     private long lastLifeMillis;
+    private long unconfirmedMillis = Long.MIN_VALUE;
     private long silenceEndMillis;
     private boolean readPaused;
 
@@ -182,6 +183,8 @@ public final class SessionRelay<M> {
             if (notice == null
                     || (notice.kind() == RelayNotice.Kind.HEARTBEAT && !notice.has(RelayNotice.UNCONFIRMED))) {
                 memberReceiving(now);
+            } else if (notice.has(RelayNotice.UNCONFIRMED)) {
+                unconfirmedMillis = now;
             }
             if (step == Step.HANDSHAKING) {
                 defer(frame, now);
@@ -532,7 +535,7 @@ public final class SessionRelay<M> {
 
     private void memberSilent(long now) {
         silenceEndMillis = now + options.silenceMillis();
-        effects.memberUnresponsive();
+        effects.memberUnresponsive(unconfirmedMillis > lastLifeMillis);
         if (step == Step.NONE) {
             if (move == null) {
                 startMove(MoveCause.UNRESPONSIVE, lastLifeMillis);

@@ -50,7 +50,7 @@ class SessionRelayTest {
                 }
 
                 @Override
-                public void memberUnresponsive() {}
+                public void memberUnresponsive(boolean cutOff) {}
 
                 @Override
                 public void disconnect(MoveCause cause) {

@@ -109,7 +109,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     }
 
     @Override
-    public void memberUnresponsive() {}
+    public void memberUnresponsive(boolean cutOff) {}
 
     @Override
     public @Nullable SimulatedServer connect(Set<SimulatedServer> excluded) {

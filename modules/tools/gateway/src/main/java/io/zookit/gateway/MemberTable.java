@@ -48,7 +48,11 @@ final class MemberTable {
         void failed(boolean unresponsive, long now) {
             goodReports = 0;
             avoidUntilMillis = Math.max(avoidUntilMillis, now + (unresponsive ? UNRESPONSIVE_MILLIS : FAILED_MILLIS));
-            suspectedUntilMillis = unresponsive ? now + SUSPECTED_MILLIS : suspectedUntilMillis;
+        }
+
+        /** Records that this member does not reach its leader. Others are preferred, whatever it reports. */
+        void suspect(long now) {
+            suspectedUntilMillis = now + SUSPECTED_MILLIS;
         }
 
         private boolean isSuspected(long now) {

@@ -199,8 +199,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     }
 
     @Override
-    public void memberUnresponsive() {
+    public void memberUnresponsive(boolean cutOff) {
         link().member().failed(true, gateway.nowMillis());
+        if (cutOff) {
+            link().member().suspect(gateway.nowMillis());
+        }
     }
 
     @Override

@@ -40,10 +40,11 @@ class MemberTableTest {
     }
 
     @Test
-    void anUnresponsiveMemberIsAvoidedAlthoughItReportsThatItServes() {
+    void aMemberThatIsCutOffIsAvoidedAlthoughItReportsThatItServes() {
         table.update(HEALTHY);
         Member home = table.choose(0, false, Set.of(), 0).orElseThrow();
         home.failed(true, 0);
+        home.suspect(0);
         table.update(HEALTHY);
         table.update(HEALTHY);
 
