@@ -133,7 +133,14 @@ final class Nemesis {
                 && world.servers.stream()
                         .allMatch(server -> !server.hasLostData()
                                 && !server.isWrong()
+                                && !hasDamagedSnapshot(server)
                                 && server.storage().epochs().current() > 0);
+    }
+
+    /** Returns whether the newest snapshot is damaged, so that the server may be unable to synchronize an empty one. */
+    private boolean hasDamagedSnapshot(SimulatedServer server) {
+        return RepairScenario.tampers(world.options)
+                && server.storage().validSnapshotZxid() != server.storage().snapshotZxid();
     }
 
     private void takeData(SimulatedServer victim) {
