@@ -64,7 +64,7 @@ class SessionMoveTest {
         relay = connect(firstPlace);
         session = relay.handshake(RelayConnect.ABILITY, 0, TIMEOUT_MILLIS, 0, new byte[16]);
         RelayNotice first = notice(relay);
-        assertEquals(RelayNotice.MOVABLE, first.flags());
+        assertEquals(RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS, first.flags());
         cursor = first.zxid();
     }
 
