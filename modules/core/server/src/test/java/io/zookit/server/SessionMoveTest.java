@@ -149,7 +149,8 @@ class SessionMoveTest {
         create(1, OpCode.CREATE, "/token/child");
         assertEquals("/token", eventPath(next()));
         assertEquals(0, next().error());
-        assertEquals(RelayNotice.MOVABLE, notice(relay).flags());
+        assertEquals(
+                RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS, notice(relay).flags());
     }
 
     @Test
