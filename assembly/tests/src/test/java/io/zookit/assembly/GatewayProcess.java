@@ -91,13 +91,14 @@ final class GatewayProcess implements AutoCloseable {
         return HttpPage.get(metricsPort, path);
     }
 
-    /** Returns the sum of the samples whose name and labels start with {@code gateway_} and this text. */
+    /** Returns the sum of the samples whose name and labels start with {@code gateway_} and this text, except those of longer names. */
     long metric(String start) {
+        String prefix = "gateway_" + start;
         HttpPage page = page("/metrics");
         assertEquals(200, page.status(), running::text);
         return (long) page.body()
                 .lines()
-                .filter(line -> line.startsWith("gateway_" + start))
+                .filter(line -> line.startsWith(prefix) && !line.startsWith(prefix + "_"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .sum();
     }
