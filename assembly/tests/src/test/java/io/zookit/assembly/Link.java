@@ -21,7 +21,7 @@ final class Link implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final ServerSocket listener;
-    private final int target;
+    private int target;
     private final List<Socket> sockets = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Way there = new Way();
@@ -54,6 +54,11 @@ final class Link implements AutoCloseable {
 
     String connectString() {
         return "127.0.0.1:" + port();
+    }
+
+    /** Sends new connections to another port, as a load balancer does. */
+    synchronized void redirect(int port) {
+        target = port;
     }
 
     /** Lets bytes of the end that dials pass, or not. */

@@ -60,6 +60,25 @@ class MovingClientIT {
     }
 
     @Test
+    void aSessionBehindALoadBalancerLeavesAFrozenMember() throws Exception {
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory, 3).with("maxSessionTimeout=60000").startAll()) {
+            Member follower = ensemble.awaitFollower();
+            try (Link balancer = Link.to(follower.clientPort());
+                    Client client = connect(balancer.connectString(), Map.of())) {
+                Client.await(client.create(PATH, null, CreateMode.EPHEMERAL));
+                balancer.redirect(ensemble.awaitLeader().clientPort());
+                follower.pause();
+                sendRequests(client);
+                requests.forEach(Client::await);
+                follower.resume();
+
+                assertEquals(List.of(SessionState.CONNECTED), states);
+            }
+        }
+    }
+
+    @Test
     void theOptionHasNoEffectOnApache() throws Exception {
         try (ApacheServer server = ApacheServer.start(directory);
                 Client client = connect("127.0.0.1:" + server.port(), Map.of())) {

@@ -158,7 +158,8 @@ final class SessionMover implements RelayEffects<Endpoint> {
         for (int tried = 0; tried <= addresses.count() + excluded.size(); tried++) {
             try {
                 Endpoint next = addresses.next();
-                if (!excluded.contains(next)) {
+                // A single address may be a load balancer with other members behind it.
+                if (!excluded.contains(next) || addresses.count() == 1) {
                     candidate = channels.apply(next);
                     return next;
                 }
