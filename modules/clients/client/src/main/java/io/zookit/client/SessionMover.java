@@ -62,7 +62,7 @@ final class SessionMover implements RelayEffects<Endpoint> {
         return candidate;
     }
 
-    /** Handles timeouts. The member is not expected to be heard from while the client does not read. */
+    /** Handles timeouts. The member's silence is ignored while the client does not read. */
     void tick(boolean readingSuspended, long now) {
         relay.memberReadPaused(readingSuspended || (member != null && member.isPaused()), now);
         relay.tick(now);

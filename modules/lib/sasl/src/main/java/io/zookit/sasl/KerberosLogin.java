@@ -105,7 +105,7 @@ final class KerberosLogin {
                 .orElse(WILDCARD);
     }
 
-    /** Returns whether a login module has the principal {@code *}, which stands for all principals of its keytab. */
+    /** Returns whether a login module has the principal {@code *}, which matches all principals of its keytab. */
     synchronized boolean hasWildcard() {
         return hasWildcard(subject);
     }

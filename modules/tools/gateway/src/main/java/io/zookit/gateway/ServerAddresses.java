@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The addresses of {@code --servers}. A name with several addresses may stand for several members, so each of them is
+ * The addresses of {@code --servers}. A name with several addresses may refer to several members, so each of them is
  * queried separately, under its numeric address. Only {@link #listed} is thread-safe.
  */
 final class ServerAddresses {

@@ -64,7 +64,7 @@ public record AuthVerdict(
         return key | Long.MIN_VALUE;
     }
 
-    /** Mixes all bits, because the sum of such hashes must still tell sets of similar names apart. */
+    /** Mixes all bits, because the sum of such hashes must still distinguish sets of similar names. */
     private static long hash(String text) {
         long hash = 0;
         for (int i = 0; i < text.length(); i++) {

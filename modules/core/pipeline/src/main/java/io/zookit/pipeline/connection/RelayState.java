@@ -26,7 +26,7 @@ public final class RelayState {
         REPLAYING,
         /** Requests are executed as for any client. */
         SERVING,
-        /** Like SERVING, but the relay has been asked to move, and is disconnected at a deadline. */
+        /** Like SERVING, but the relay has been notified to move, and is disconnected at a deadline. */
         LEAVING,
         /** The last notice has been written. */
         CLOSED
@@ -83,7 +83,7 @@ public final class RelayState {
         return true;
     }
 
-    /** Records that the relay has been asked to move before a time on the monotonic clock. */
+    /** Records that the relay has been notified to move before a time on the monotonic clock. */
     public void leave(long deadlineMillis) {
         Check.state(phase == Phase.SERVING, "only a serving connection can be asked to leave");
         leaveMillis = deadlineMillis;

@@ -27,12 +27,12 @@ record Resumption(
         /** Reports the session as expired. */
         REFUSE,
         CONDITIONAL_MOVE,
-        /** Attaches the connection without asking the leader. */
+        /** Attaches the connection without a request to the leader. */
         ATTACH,
         /** Logs the reconnect. */
         MOVE,
         AWAIT_CREATION,
-        /** Asks a leader that does not log reconnects. */
+        /** Sends the request to a leader that does not log reconnects. */
         REVALIDATE,
         AWAIT_CLOSE
     }

@@ -133,7 +133,7 @@ public enum Mutant {
     ANSWERED_BEFORE_COMMIT,
     /** A read does not wait for the writes of the same session before it. */
     READ_OVERTAKES_WRITE,
-    /** A sync is answered without asking the leader. */
+    /** A sync is answered without a request to the leader. */
     SYNC_ANSWERED_AT_ONCE,
     /** A leader answers a sync without asking whether it still leads. */
     SYNC_WITHOUT_A_QUORUM,
