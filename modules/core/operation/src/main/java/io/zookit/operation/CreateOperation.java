@@ -66,7 +66,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     public Create decode(JuteReader body) {
         return new Create(
                 body.readString(),
-                body.readBuffer(),
+                body.readData(),
                 body.readAcls(),
                 body.readInt(),
                 code == OpCode.CREATE_TTL ? body.readLong() : NO_TTL);

@@ -57,19 +57,21 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
         int length = bytes.remaining();
         byte[] undecoded = forwarded && operation.code() == OpCode.SYNC ? copy(bytes) : null;
         int number = operation.code() == OpCode.PING ? Xid.PING : xid;
-        return new ReadRequest<>(operation, body(operation, bytes), number, receivedNanos, length, undecoded);
+        return new ReadRequest<>(
+                operation, body(operation, new JuteReader(bytes)), number, receivedNanos, length, undecoded);
     }
 
     private static <B extends RequestBody> Request write(
             WriteOperation<B> operation, int xid, ByteBuffer bytes, long receivedNanos, boolean forwarded) {
         int length = bytes.remaining();
         byte[] undecoded = forwarded ? copy(bytes) : null;
-        return new WriteRequest<>(operation, body(operation, bytes), xid, receivedNanos, length, undecoded);
+        JuteReader reader = WriteRequest.defersData(undecoded) ? JuteReader.skippingData(bytes) : new JuteReader(bytes);
+        return new WriteRequest<>(operation, body(operation, reader), xid, receivedNanos, length, undecoded);
     }
 
-    private static <B extends RequestBody> @Nullable B body(Operation<B> operation, ByteBuffer bytes) {
+    static <B extends RequestBody> @Nullable B body(Operation<B> operation, JuteReader reader) {
         try {
-            return operation.decode(new JuteReader(bytes));
+            return operation.decode(reader);
         } catch (WireFormatException malformed) {
             return null;
         }

@@ -28,7 +28,7 @@ final class SetDataOperation implements WriteOperation<SetDataOperation.SetData>
 
     @Override
     public SetData decode(JuteReader body) {
-        return new SetData(body.readString(), body.readBuffer(), body.readInt());
+        return new SetData(body.readString(), body.readData(), body.readInt());
     }
 
     @Override

@@ -4,17 +4,23 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.tree.Outcome;
+import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request that produces a transaction.
  *
+ * <p>A large request that keeps its raw bytes for forwarding has no znode data in its {@link #body} until it is prepared. A
+ * learner thus holds that data once instead of twice.
+ *
  * @param <B> the type of the body
  */
 public final class WriteRequest<B extends RequestBody> extends Request {
+    private static final int DEFERRED_BYTES_MIN = 1 << 20;
+
     private final WriteOperation<B> operation;
-    private final @Nullable B body;
+    private @Nullable B body;
 
     WriteRequest(
             WriteOperation<B> operation,
@@ -26,6 +32,10 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         super(xid, receivedNanos, frameBytes, undecoded);
         this.operation = operation;
         this.body = body;
+    }
+
+    static boolean defersData(byte @Nullable [] undecoded) {
+        return undecoded != null && undecoded.length >= DEFERRED_BYTES_MIN;
     }
 
     @Override
@@ -45,6 +55,10 @@ public final class WriteRequest<B extends RequestBody> extends Request {
 
     /** Validates the request and returns its transaction, with {@link WriteOperation#prepare}. */
     public Txn prepare(PrepareContext context) {
+        byte[] raw = undecoded();
+        if (raw != null && defersData(raw)) {
+            body = body(operation, JuteReader.of(raw));
+        }
         return body == null ? Rejection.of(ErrorCode.MARSHALLING_ERROR) : operation.prepare(body, context);
     }
 

@@ -34,6 +34,7 @@ public final class JuteReader {
     private static final int STRING_BYTES_MIN = 64;
 
     private final ByteBuffer bytes;
+    private final boolean skipsData;
     private byte @Nullable [] stringBytes;
 
     /**
@@ -42,7 +43,17 @@ public final class JuteReader {
      * @param bytes the big-endian input; the reader advances its position
      */
     public JuteReader(ByteBuffer bytes) {
+        this(bytes, false);
+    }
+
+    private JuteReader(ByteBuffer bytes, boolean skipsData) {
         this.bytes = bytes;
+        this.skipsData = skipsData;
+    }
+
+    /** Returns a reader whose {@link #readData} validates and skips the data, for callers that need only the other fields. */
+    public static JuteReader skippingData(ByteBuffer bytes) {
+        return new JuteReader(bytes, true);
     }
 
     /** Returns a reader of a whole array. */
@@ -103,6 +114,23 @@ public final class JuteReader {
     public byte @Nullable [] readBuffer() {
         int length = readLength("a buffer");
         return length < 0 ? null : take(length);
+    }
+
+    /** Like {@link #readBuffer}, for the data of a znode. Returns {@code null} if this reader {@linkplain #skippingData skips data}. */
+    public byte @Nullable [] readData() {
+        if (!skipsData) {
+            return readBuffer();
+        }
+        readNested();
+        return null;
+    }
+
+    /** Consumes a length-prefixed buffer, and returns a reader of its content without copying it. A null buffer is empty. */
+    JuteReader readNested() {
+        int length = Math.max(0, readLength("a buffer"));
+        int start = bytes.position();
+        bytes.position(start + length);
+        return new JuteReader(bytes.slice(start, length), skipsData);
     }
 
     /**

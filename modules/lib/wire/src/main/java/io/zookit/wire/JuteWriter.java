@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Writes jute values to a growable array that is meant to be reused. Not thread-safe.
  *
  * <p>A writer can be configured to keep a long output in <em>pieces</em>, so that it needs neither one large array nor a
- * copy of a large buffer. The output of such a writer must be retrieved with {@link #takeParts}.
+ * copy of a large buffer. Such a writer does not support {@link #toByteBuffer}.
  */
 public final class JuteWriter {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -27,6 +27,8 @@ public final class JuteWriter {
 
     /** A full array of at least this size becomes a piece instead of growing. */
     private static final int PIECE_BYTES = 64 << 10;
+
+    private static final int TRAILER_BYTES = 1 << 10;
 
     private final int sharedBytesMin;
 
@@ -123,12 +125,20 @@ public final class JuteWriter {
 
     /** Returns a copy of the output. */
     public byte[] toByteArray() {
-        return Arrays.copyOf(bytes, size);
+        byte[] copy = new byte[size()];
+        copyTo(copy, 0);
+        return copy;
     }
 
     /** Copies the output into an array at an offset. */
     public void copyTo(byte[] target, int offset) {
-        System.arraycopy(bytes, 0, target, offset, size);
+        int position = offset;
+        for (int i = 0; i < pieces.size(); i++) {
+            Piece piece = pieces.get(i);
+            System.arraycopy(piece.source(), piece.offset(), target, position, piece.length());
+            position += piece.length();
+        }
+        System.arraycopy(bytes, 0, target, position, size);
     }
 
     /** Returns a view of the output that is valid until the next write. The output must not be in pieces. */
@@ -369,6 +379,11 @@ public final class JuteWriter {
             if (count > bytes.length || bytes.length > 4 * PIECE_BYTES) {
                 bytes = new byte[Math.max(count, 2 * PIECE_BYTES)];
             }
+            return;
+        }
+        if (count > PIECE_BYTES && count > size) {
+            // Leave space for the fields after a long value, which would otherwise double the array.
+            bytes = Arrays.copyOf(bytes, Math.addExact(size + TRAILER_BYTES, count));
             return;
         }
         int doubled = (int) Math.min(Integer.MAX_VALUE - 8L, 2L * bytes.length);

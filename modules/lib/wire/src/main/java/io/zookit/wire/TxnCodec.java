@@ -46,7 +46,7 @@ public final class TxnCodec {
     private static void writeBody(JuteWriter writer, Txn txn) {
         if (txn instanceof Txn.SetData set) {
             writer.writeString(set.path());
-            writer.writeBuffer(set.data());
+            writeData(writer, set.data());
             writer.writeInt(set.version());
         } else if (txn instanceof Txn.Create create) {
             writeCreate(writer, create);
@@ -73,9 +73,17 @@ public final class TxnCodec {
         }
     }
 
+    private static void writeData(JuteWriter writer, byte @Nullable [] data) {
+        if (data == null) {
+            writer.writeBuffer(null);
+        } else {
+            writer.writeUnchanging(data, 0, data.length);
+        }
+    }
+
     private static void writeCreate(JuteWriter writer, Txn.Create create) {
         writer.writeString(create.path());
-        writer.writeBuffer(create.data());
+        writeData(writer, create.data());
         writer.writeAcls(create.acl());
         switch (create.type()) {
             case CREATE_CONTAINER -> writer.writeInt(create.parentCversion());
@@ -127,7 +135,7 @@ public final class TxnCodec {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> readCreate(reader, type);
             case DELETE, DELETE_CONTAINER -> new Txn.Delete(type, reader.readRequiredString());
             case SET_DATA, RECONFIG ->
-                new Txn.SetData(type, reader.readRequiredString(), reader.readBuffer(), reader.readInt());
+                new Txn.SetData(type, reader.readRequiredString(), reader.readData(), reader.readInt());
             case SET_ACL ->
                 new Txn.SetAcl(reader.readRequiredString(), List.copyOf(reader.readAcls()), reader.readInt());
             case CHECK -> new Txn.Check(reader.readRequiredString(), reader.readInt());
@@ -157,7 +165,7 @@ public final class TxnCodec {
 
     private static Txn readCreate(JuteReader reader, OpCode type) {
         String path = reader.readRequiredString();
-        byte[] data = reader.readBuffer();
+        byte[] data = reader.readData();
         List<Acl> acl = List.copyOf(reader.readAcls());
         boolean plain = type == OpCode.CREATE || type == OpCode.CREATE2;
         boolean ephemeral = plain && reader.readBoolean();
@@ -171,17 +179,16 @@ public final class TxnCodec {
         List<Txn> parts = new ArrayList<>(Math.max(count, 0));
         for (int i = 0; i < count; i++) {
             int code = reader.readInt();
-            byte[] body = reader.readBuffer();
-            parts.add(readPart(code, body == null ? new byte[0] : body));
+            parts.add(readPart(code, reader.readNested()));
         }
         return new Txn.Multi(List.copyOf(parts));
     }
 
     /** Reads one operation of a multi. A rejected one may keep its original body, of which only four bytes are read. */
-    private static Txn readPart(int code, byte[] body) {
+    private static Txn readPart(int code, JuteReader body) {
         if (code == OpCode.MULTI.code()) {
             throw new WireFormatException("a multi inside a multi");
         }
-        return readBody(JuteReader.of(body), code);
+        return readBody(body, code);
     }
 }

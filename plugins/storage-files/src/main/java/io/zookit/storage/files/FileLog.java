@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class FileLog implements TransactionLog, AutoCloseable {
-    private static final int PENDING_BYTES = 1 << 16;
+
     private static final long NOT_KNOWN = -1;
 
     private final DiskCalls disk;
@@ -61,7 +61,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private volatile long lastZxid;
     private volatile long unbrokenFrom = NOT_KNOWN;
     private @Nullable LogFileWriter writing;
-    private ByteBuffer pending = ByteBuffer.allocate(0);
+    private final PendingEntries pending = new PendingEntries();
     private long pendingFirst;
     private long lastAppended;
     private boolean rollBeforePending;
@@ -161,15 +161,10 @@ final class FileLog implements TransactionLog, AutoCloseable {
             roll();
             gapPossible = true;
         }
-        int bytes = LogFormat.entryBytes(record.length);
-        if (pending.remaining() < bytes) {
-            int wanted = Math.max(pending.position() + bytes, Math.max(PENDING_BYTES, 2 * pending.capacity()));
-            pending = ByteBuffer.allocate(wanted).put(pending.flip());
-        }
-        if (pending.position() == 0) {
+        if (pending.isEmpty()) {
             pendingFirst = zxid;
         }
-        LogFormat.putEntry(pending, record);
+        pending.add(record);
         lastAppended = zxid;
     }
 
@@ -195,11 +190,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
     @Override
     public void sync() {
         requireSound();
-        if (pending.position() == 0) {
+        if (pending.isEmpty()) {
             return;
         }
         try {
-            write(pending.flip());
+            write(pending.parts());
         } catch (IOException e) {
             failed = true;
             throw DiskFailure.of("write the log in", directory, e);
@@ -209,14 +204,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
         }
         lastZxid = lastAppended;
         pending.clear();
-        if (pending.capacity() > Math.max(PENDING_BYTES, options.growthBytes())) {
-            pending = ByteBuffer.allocate(PENDING_BYTES);
-        }
         rollBeforePending = rollAfterPending;
         rollAfterPending = false;
     }
 
-    private void write(ByteBuffer entries) throws IOException {
+    private void write(List<ByteBuffer> entries) throws IOException {
         if (rollBeforePending || (writing != null && writing.entry().end() > options.fileBytesMax())) {
             finishFile();
         }
@@ -264,7 +256,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     @Override
     public void truncateAfter(long zxid) {
         requireSound();
-        Check.state(pending.position() == 0, "the log must be synced before truncation");
+        Check.state(pending.isEmpty(), "the log must be synced before truncation");
         if (zxid != lastZxid) {
             shorten(() -> cut(zxid));
         }
@@ -273,7 +265,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     @Override
     public void retire(long committedZxid, long snapshotZxid) {
         requireSound();
-        Check.state(pending.position() == 0, "the log must be synced before it is retired");
+        Check.state(pending.isEmpty(), "the log must be synced before it is retired");
         if (lastZxid != 0) {
             shorten(() -> retireFiles(committedZxid, snapshotZxid));
         }
@@ -400,7 +392,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void roll() {
-        if (pending.position() == 0) {
+        if (pending.isEmpty()) {
             rollBeforePending = true;
         } else {
             rollAfterPending = true;

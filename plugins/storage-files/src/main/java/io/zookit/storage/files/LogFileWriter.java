@@ -7,6 +7,7 @@ import io.zookit.spi.ServerClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,15 +37,15 @@ final class LogFileWriter implements AutoCloseable {
      * named file is never empty. This sync runs even if fsync is disabled, so that a power failure can lose at most the
      * end of the newest file.
      *
-     * @param entries the serialized entries, from position to limit
+     * @param entries the serialized entries, in consecutive buffers
      */
     static LogFileWriter create(
-            DiskCalls disk, Path path, long firstZxid, ByteBuffer entries, LogOptions options, ServerClock clock)
+            DiskCalls disk, Path path, long firstZxid, List<ByteBuffer> entries, LogOptions options, ServerClock clock)
             throws IOException {
         Path unfinished = UnfinishedFiles.of(path);
         DiskFile file = disk.open(unfinished, DiskCalls.Access.CREATE);
         try {
-            long end = LogFormat.HEADER_BYTES + (long) entries.remaining();
+            long end = LogFormat.HEADER_BYTES + length(entries);
             LogFileWriter writing = new LogFileWriter(file, LogFile.ending(path, firstZxid, end), options, clock);
             file.write(LogFormat.header(end), 0);
             writing.write(entries);
@@ -68,7 +69,7 @@ final class LogFileWriter implements AutoCloseable {
      *
      * @param lastZxid the zxid of the last entry
      */
-    void add(ByteBuffer entries, long lastZxid) throws IOException {
+    void add(List<ByteBuffer> entries, long lastZxid) throws IOException {
         if (options.force()) {
             // Record in the header that all earlier data is synced. The next fsync makes both this field and the new
             // entries durable.
@@ -81,16 +82,23 @@ final class LogFileWriter implements AutoCloseable {
         entry.added(lastZxid, end);
     }
 
-    private void write(ByteBuffer entries) throws IOException {
-        int count = entries.remaining();
+    private void write(List<ByteBuffer> entries) throws IOException {
+        long count = length(entries);
         while (end + count + ROOM_BYTES_MIN > capacity) {
             capacity += options.growthBytes();
         }
         if (file.length() < capacity) {
             file.write(ByteBuffer.allocate(1), capacity - 1);
         }
-        file.write(entries, end);
-        end += count;
+        for (ByteBuffer part : entries) {
+            int partBytes = part.remaining();
+            file.write(part, end);
+            end += partBytes;
+        }
+    }
+
+    private static long length(List<ByteBuffer> entries) {
+        return entries.stream().mapToLong(ByteBuffer::remaining).sum();
     }
 
     private void force() throws IOException {

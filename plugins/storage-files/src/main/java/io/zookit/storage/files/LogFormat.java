@@ -55,10 +55,12 @@ final class LogFormat {
     }
 
     static void putEntry(ByteBuffer into, byte[] record) {
-        into.putLong(checksum(ByteBuffer.wrap(record)))
-                .putInt(record.length)
-                .put(record)
-                .put(ENTRY_END);
+        putEntryHeader(into, record);
+        into.put(record).put(ENTRY_END);
+    }
+
+    static void putEntryHeader(ByteBuffer into, byte[] record) {
+        into.putLong(checksum(ByteBuffer.wrap(record))).putInt(record.length);
     }
 
     static long checksum(ByteBuffer record) {

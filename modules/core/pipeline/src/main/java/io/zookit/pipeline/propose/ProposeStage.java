@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProposeStage {
     private static final int RECORD_BYTES = 1 << 10;
 
+    /** Longer data is copied straight into the finished record, so that the reused writer stays small. */
+    private static final int SHARED_BYTES_MIN = 16 << 10;
+
     private final Consensus consensus;
     private final ReplicaState state;
     private final ServerClock clock;
@@ -34,7 +37,7 @@ public final class ProposeStage {
     private final boolean digest;
     private final RecordRing records;
     private final Statistics statistics;
-    private final JuteWriter record = new JuteWriter(RECORD_BYTES);
+    private final JuteWriter record = new JuteWriter(RECORD_BYTES, SHARED_BYTES_MIN);
 
     /**
      * Creates the stage.
@@ -87,7 +90,7 @@ public final class ProposeStage {
     public void propose(TxnHeader header, Txn txn, @Nullable ClientConnection connection, @Nullable Request request) {
         PendingTree pending = state.pending();
         pending.add(header, txn);
-        record.clear();
+
         // The format has no digest for a session close without a list.
         boolean hasDigest = digest && !(txn instanceof Txn.Rejected) && !pending.hasDeferredClose();
         TxnCodec.write(record, header, txn, hasDigest ? pending.digest() : null);
@@ -101,12 +104,16 @@ public final class ProposeStage {
     }
 
     private void passToConsensus(long zxid) {
-        int offset = records.allocate(record.size());
+        int length = record.size();
+        int offset = records.allocate(length);
         if (offset < 0) {
-            consensus.propose(zxid, record.toByteArray());
+            byte[] encoded = record.toByteArray();
+            record.clear();
+            consensus.propose(zxid, encoded);
         } else {
             record.copyTo(records.bytes(), offset);
-            consensus.propose(zxid, records.bytes(), offset, record.size());
+            record.clear();
+            consensus.propose(zxid, records.bytes(), offset, length);
         }
     }
 }

@@ -57,7 +57,9 @@ final class HistoryStart {
         try (StorageArchive.SegmentReader reader =
                 archive.segments().stream().findFirst().flatMap(archive::read).orElse(null)) {
             return reader != null && reader.next()
-                    ? TxnCodec.read(new JuteReader(reader.record())).header().timeMillis()
+                    ? TxnCodec.read(JuteReader.skippingData(reader.record()))
+                            .header()
+                            .timeMillis()
                     : UNKNOWN;
         }
     }

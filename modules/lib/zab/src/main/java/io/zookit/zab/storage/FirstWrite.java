@@ -38,7 +38,8 @@ public record FirstWrite(long zxid, boolean committed) {
     /** Returns whether a log record changes a znode on behalf of a client. A record that cannot be decoded counts as a write. */
     public static boolean isWrite(ByteBuffer record) {
         try {
-            return isWrite(TxnCodec.read(new JuteReader(record.duplicate())).txn());
+            return isWrite(
+                    TxnCodec.read(JuteReader.skippingData(record.duplicate())).txn());
         } catch (WireFormatException undecodable) {
             return true;
         }
