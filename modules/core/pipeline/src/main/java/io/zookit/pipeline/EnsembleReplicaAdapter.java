@@ -191,6 +191,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
     }
 
     @Override
+    public boolean reserveBacklog(long bytes) {
+        return stages.memory.reserveBacklog(bytes);
+    }
+
+    @Override
     public void afterLog(Runnable work) {
         log.publishNow(work);
     }

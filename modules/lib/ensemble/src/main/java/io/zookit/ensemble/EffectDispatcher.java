@@ -219,6 +219,11 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
+    public boolean reserveBacklog(long bytes) {
+        return replica.reserveBacklog(bytes);
+    }
+
+    @Override
     public void membershipChanged(Membership membership) {
         updateStatus();
         members.change(membership);

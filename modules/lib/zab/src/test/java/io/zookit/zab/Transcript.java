@@ -48,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
  *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
  *   server 1 of 1 2 3 fencing on · renew 5 · confirm · confirm-for 7      learners support session fencing, and it is shown
+ *   server 1 of 1 2 3 link 4000 free 6000      the lag that the leader always queues, and the free memory for more
  *   propose 2/1 5000 · bytes 7      a proposal of that size; part of a message arrives
  *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
  *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
@@ -62,6 +63,7 @@ final class Transcript implements ZabEffects, StorageEffects {
     private boolean floor;
     private boolean fencing;
     private boolean repairAllowed;
+    private long freeBytes;
     private long now;
 
     /** Plays a transcript; the same text with the effects that there really were. */
@@ -147,6 +149,7 @@ final class Transcript implements ZabEffects, StorageEffects {
         for (; i + 1 < words.length; i += 2) {
             options.put(words[i], words[i + 1]);
         }
+        freeBytes = Long.parseLong(options.getOrDefault("free", "0"));
         long after = zxid(options.getOrDefault("after", "0/0"));
         List<Long> ends = new ArrayList<>();
         for (String end : options.getOrDefault("log", "").split(",")) {
@@ -341,6 +344,15 @@ final class Transcript implements ZabEffects, StorageEffects {
     @Override
     public void closeLink(long link, String reason) {
         effects.add("close " + link + ": " + reason);
+    }
+
+    @Override
+    public boolean reserveBacklog(long bytes) {
+        if (bytes > freeBytes) {
+            return false;
+        }
+        effects.add("reserve " + bytes);
+        return true;
     }
 
     @Override

@@ -79,6 +79,12 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public boolean reserveBacklog(long bytes) {
+        // Simulated transactions are too small to fill the heap, so a lower limit exercises the refusal.
+        return bytes <= Ensemble.SMALL_LINK_BYTES_MAX && shipped.reserveBacklog(bytes);
+    }
+
+    @Override
     public void afterLog(Runnable work) {
         shipped.afterLog(work);
     }

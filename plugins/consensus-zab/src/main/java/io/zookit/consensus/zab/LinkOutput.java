@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class LinkOutput {
     /** The maximum number of queued packets. The node disconnects a slow learner long before this limit. */
-    private static final int WAITING_MAX = 1 << 20;
+    private static final int WAITING_MAX = 1 << 24;
 
     /** The maximum payload that the event loop writes itself in one cycle. Larger output goes to the writer thread. */
     private static final int PROMPT_BYTES_MAX = 64 << 10;

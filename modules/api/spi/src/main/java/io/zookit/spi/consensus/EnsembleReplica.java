@@ -48,6 +48,17 @@ public interface EnsembleReplica extends Replica {
     default void logDeferred(long zxid, byte[] record) {}
 
     /**
+     * Sets the size of the transactions that a leader may queue for lagging learners in addition to its {@linkplain
+     * io.zookit.spi.MemoryBudget#replicationBytes budget}. The replica takes the memory from its free heap.
+     *
+     * @param bytes the new total, which replaces the previous one; 0 releases the reservation
+     * @return false, without a change, if an increase does not fit
+     */
+    default boolean reserveBacklog(long bytes) {
+        return bytes == 0;
+    }
+
+    /**
      * Runs a task that writes to the storage without delaying the log. Such tasks run one at a time and in order. A
      * task that has not started when the server stops is dropped. Thread-safe.
      *

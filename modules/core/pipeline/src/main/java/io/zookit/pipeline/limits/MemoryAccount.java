@@ -31,8 +31,14 @@ public final class MemoryAccount {
 
     private static final int PROPOSAL_BYTES_MIN = 1 << 20;
 
-    /** The number of copies of a write that a member holds while it receives, forwards, logs and applies that write. */
-    private static final int WRITE_COPIES = 5;
+    /**
+     * The free memory that a write needs, as a multiple of its length. A member holds up to three copies at once. The rest allows
+     * for fragmentation, because the collector does not move large arrays.
+     */
+    private static final int WRITE_MEMORY_FACTOR = 5;
+
+    /** A small queued transaction needs as much again for its objects, and a large one for the rest of its heap region. */
+    private static final int BACKLOG_MEMORY_FACTOR = 2;
 
     /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
     private static final int FRAME_BYTES_MIN = 2 << 20;
@@ -68,10 +74,12 @@ public final class MemoryAccount {
     private long dataBytes;
     private long watchBytes;
 
+    private volatile long backlogBytes;
     private volatile MemoryLimits limits;
     private volatile long connectionBytesMax;
     private volatile long requestBytesMax;
     private volatile long pluginBytesMax;
+    private volatile long backlogBytesMax;
     private volatile long freeBytes;
     private long outputBytesMax;
 
@@ -98,7 +106,9 @@ public final class MemoryAccount {
         MemoryBudget budget = now.budget();
         long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
         long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes();
-        available = Math.max(floor, available) - forwardedBytes;
+        long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
+        backlogBytesMax = (available - budget.requestReserveBytes() - usedBytes) / 4 * 3;
+        available = Math.max(floor, available) - forwardedBytes - backlogBytes;
         freeBytes = Math.max(floor / 2, available - pluginBytes.get());
         pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
         connectionBytesMax = Math.max(budget.clientReserveBytes(), clientBytesMax() - watchBytes - identityBytes);
@@ -149,6 +159,8 @@ public final class MemoryAccount {
                 requestBytes(),
                 "forwarded",
                 forwardedBytes,
+                "backlog",
+                backlogBytes,
                 "proposals",
                 proposalBytes,
                 "output",
@@ -157,7 +169,7 @@ public final class MemoryAccount {
 
     /** Returns the memory of the data and of all clients. */
     public long accountedBytes() {
-        return dataBytes + clientBytes() + pluginBytes.get();
+        return dataBytes + clientBytes() + pluginBytes.get() + backlogBytes;
     }
 
     /** Returns the heap that a snapshot in progress may retain. */
@@ -231,7 +243,7 @@ public final class MemoryAccount {
     /** Returns the length of the largest frame that the server can process now. */
     public long frameBytesMax() {
         long available = freeBytes + inputBytes.get() + budget().replicationBytes();
-        return Math.max(FRAME_BYTES_MIN, Math.min(available / WRITE_COPIES, budget().inputBufferBytes()));
+        return Math.max(FRAME_BYTES_MIN, Math.min(available / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
     }
 
     /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */
@@ -293,6 +305,21 @@ public final class MemoryAccount {
     }
 
     // ---- proposals
+
+    /**
+     * Sets the size of the transactions that a leader queues for paused members beyond the replication buffers. They may take
+     * three quarters of the unused part of the pool. Called by the consensus, from one thread at a time.
+     *
+     * @return false, without a change, if an increase does not fit
+     */
+    public boolean reserveBacklog(long txnBytes) {
+        long bytes = BACKLOG_MEMORY_FACTOR * txnBytes;
+        if (bytes > backlogBytes && bytes > backlogBytesMax) {
+            return false;
+        }
+        backlogBytes = bytes;
+        return true;
+    }
 
     /** Charges the memory of a transaction that is not applied yet, or releases it if the number is negative. */
     public void chargeProposal(long bytes) {

@@ -96,4 +96,19 @@ class MemoryAccountTest {
         memory.limits(new MemoryLimits(MemoryBudget.of(1L << 38), MEGABYTE, 1, 1L << 36, true));
         assertEquals(1L << 30, memory.responseBytesMax(false));
     }
+
+    @Test
+    void theBacklogForPausedMembersUsesOnlyWhatThePoolLeaves() {
+        long free = memory.freeBytes();
+        assertTrue(memory.reserveBacklog(60 * MEGABYTE));
+        assertFalse(memory.reserveBacklog(70 * MEGABYTE));
+        memory.update(0, 0);
+        assertEquals(free - 120 * MEGABYTE, memory.freeBytes());
+
+        memory.update(memory.budget().poolBytes(), 0);
+        assertTrue(memory.reserveBacklog(MEGABYTE), "a decrease always succeeds");
+        assertFalse(memory.reserveBacklog(2 * MEGABYTE));
+        assertTrue(memory.reserveBacklog(0));
+        assertEquals(0, memory.transientCharges().get("backlog"));
+    }
 }

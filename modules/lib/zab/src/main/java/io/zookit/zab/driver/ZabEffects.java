@@ -107,6 +107,14 @@ public interface ZabEffects {
     default void replay(long zxid) {}
 
     /**
+     * Sets the size of the transactions that may be queued for learners beyond {@code linkBytesMax}. Returns false, without a
+     * change, if there is no memory for an increase.
+     */
+    default boolean reserveBacklog(long bytes) {
+        return bytes == 0;
+    }
+
+    /**
      * Reports a role change. For LOOKING, the replica stops serving, and its pending requests get no response from this
      * role. With session fencing it may keep its client connections, and retry those requests in the next role. For any
      * other role, it starts serving from the state of the last {@link #commit}. For LEADING, the next transaction is

@@ -10,7 +10,8 @@ import io.zookit.zab.tracker.MembershipTracker;
  * lag grows only with commits, and delaying those slows the proposals.
  *
  * <p>Commits wait for a lagging member while it is catching up, because disconnecting it would also disconnect its
- * clients. A follower that the quorum needs sets the pace by its acknowledgements, and is never disconnected here.
+ * clients. They do not wait for a paused member, whose transactions are queued for as long as the leader has free memory.
+ * A follower that the quorum needs sets the pace by its acknowledgements, and is never disconnected here.
  */
 final class FlowControl {
     /** The interval at which a wait is reconsidered if no message arrives. */
@@ -52,8 +53,11 @@ final class FlowControl {
         activeMillis += Math.min(elapsedMillis, CHECK_MILLIS);
         Learner tooSlow = null;
         for (Learner learner : learners.all()) {
-            boolean lags = learners.lags(learner, committedZxid) && !isNeeded(learner);
             long silenceMillis = learner.measureSilenceMillis(activeMillis);
+            boolean lags = learners.lags(learner, committedZxid) && !isNeeded(learner);
+            if (lags && isPaused(learner, silenceMillis)) {
+                lags = !learners.tolerateLag(learner, committedZxid);
+            }
             long waitedMillis =
                     learner.addWaitedMillis(waited && learner.delaysCommits() ? elapsedMillis : -elapsedMillis);
             learner.delaysCommits(lags);
@@ -70,6 +74,18 @@ final class FlowControl {
         return waiting ? committedZxid : committableZxid;
     }
 
+    private boolean isPaused(Learner learner, long silenceMillis) {
+        return isMember(learner) && silenceMillis >= clock.tickMillis() / 10 + transferMillis(learner);
+    }
+
+    private boolean isMember(Learner learner) {
+        return members.newest().member(learner.serverId()) != null;
+    }
+
+    private static long transferMillis(Learner learner) {
+        return learner.nextConfirmationBytes() / BYTES_PER_MILLI_MIN;
+    }
+
     private boolean isNeeded(Learner learner) {
         return !learner.isObserver()
                 && members.isVoter(learner.serverId())
@@ -78,8 +94,8 @@ final class FlowControl {
 
     /** @param waitedMillis the time for which commits have waited for the learner, less the time for which they have not */
     private boolean isWorthWaitingFor(Learner learner, long silenceMillis, long waitedMillis) {
-        return members.newest().member(learner.serverId()) != null
-                && silenceMillis < clock.tickMillis() / 2 + learner.nextConfirmationBytes() / BYTES_PER_MILLI_MIN
+        return isMember(learner)
+                && silenceMillis < clock.tickMillis() / 2 + transferMillis(learner)
                 && waitedMillis < clock.syncMillis();
     }
 

@@ -62,6 +62,10 @@ public final class Learner {
     private long sentBytes;
     private long confirmedBytes;
     private long owesSinceMillis = Long.MAX_VALUE;
+
+    /** The lag that is tolerated beyond the limit, because the learner has paused. */
+    private long allowanceBytes;
+
     private long waitedMillis;
     private boolean delaysCommits;
     private int largestTxnBytes;
@@ -217,7 +221,7 @@ public final class Learner {
         step = Step.SYNCED;
         ackedZxid = Math.max(ackedZxid, historyEnd);
         progressMillis = nowMillis;
-        confirmedBytes = sentBytes;
+        confirm(sentBytes);
         owesSinceMillis = Long.MAX_VALUE;
     }
 
@@ -274,6 +278,21 @@ public final class Learner {
         sentBytes += txnBytes;
         largestTxnBytes = Math.max(largestTxnBytes, txnBytes);
         send(message);
+    }
+
+    /** Half of the confirmed bytes reduce the allowance, so that the learner catches up while commits continue. */
+    private void confirm(long throughBytes) {
+        long reduced = Math.max(0, allowanceBytes - (throughBytes - confirmedBytes) / 2);
+        confirmedBytes = throughBytes;
+        allowanceBytes = Math.min(reduced, unconfirmedBytes());
+    }
+
+    long allowanceBytes() {
+        return allowanceBytes;
+    }
+
+    void allowanceBytes(long bytes) {
+        allowanceBytes = bytes;
     }
 
     /** Returns the number of bytes sent whose receipt the learner has not confirmed. */
@@ -386,7 +405,7 @@ public final class Learner {
         }
         pingsAnswered++;
         owesSinceMillis = Long.MAX_VALUE;
-        confirmedBytes = Math.max(confirmedBytes, ping.sentBytes());
+        confirm(Math.max(confirmedBytes, ping.sentBytes()));
         return true;
     }
 

@@ -33,6 +33,9 @@ public final class Learners {
     private final Map<Long, Learner> byLink = new LinkedHashMap<>();
     private long anonymousIds = -1;
 
+    /** The memory for the largest allowance. The queues of all learners share their transactions. */
+    private long reservedBytes;
+
     public Learners(ZabSettings settings, NodeClock clock, ZabEffects effects, MembershipTracker members) {
         this.settings = settings;
         this.clock = clock;
@@ -55,6 +58,7 @@ public final class Learners {
         if (learner != null && learner.step() == Learner.Step.SERVING) {
             effects.learnerLeft(learner.serverId(), learner.isObserver(), reason);
         }
+        releaseUnusedBacklog();
         members.statusChanged();
     }
 
@@ -159,6 +163,7 @@ public final class Learners {
     public void dropAll(String reason) {
         byLink.keySet().forEach(link -> effects.closeLink(link, reason));
         byLink.clear();
+        releaseUnusedBacklog();
         members.statusChanged();
     }
 
@@ -207,9 +212,36 @@ public final class Learners {
 
     /** Returns whether a learner has reached the limit for the committed transactions that it has not received. */
     public boolean lags(Learner learner, long committedZxid) {
-        // The lag omits the largest interval between two pings, and the bytes after the last ping.
-        long most = settings.limits().linkBytesMax() - 2 * pingIntervalBytes();
+        long most = lagBytesMax() + learner.allowanceBytes();
         return learner.isLive() && learner.unconfirmedBytes() > most && learner.lagBytes(committedZxid) > most;
+    }
+
+    private long lagBytesMax() {
+        // The lag omits the largest interval between two pings, and the bytes after the last ping.
+        return settings.limits().linkBytesMax() - 2 * pingIntervalBytes();
+    }
+
+    /** Raises the limit of a lagging learner to its current lag. Returns false if there is no memory for that. */
+    public boolean tolerateLag(Learner learner, long committedZxid) {
+        long bytes = learner.lagBytes(committedZxid) - lagBytesMax();
+        if (bytes > reservedBytes) {
+            if (!effects.reserveBacklog(bytes)) {
+                return false;
+            }
+            reservedBytes = bytes;
+        }
+        learner.allowanceBytes(bytes);
+        return true;
+    }
+
+    private void releaseUnusedBacklog() {
+        if (reservedBytes > 0) {
+            long needed =
+                    all().stream().mapToLong(Learner::allowanceBytes).max().orElse(0);
+            if (needed < reservedBytes && effects.reserveBacklog(needed)) {
+                reservedBytes = needed;
+            }
+        }
     }
 
     public void dropAsTooSlow(Learner learner) {
@@ -218,6 +250,7 @@ public final class Learners {
 
     /** Pings all synchronized learners. */
     public void ping(long lastProposed) {
+        releaseUnusedBacklog();
         for (Learner learner : byLink.values()) {
             if (learner.isSynced()) {
                 learner.ping(lastProposed);
