@@ -50,8 +50,11 @@ class GrowthIT {
     /** Buffers that double can allocate up to twice the linear amount. Quadratic growth gives four times as much. */
     private static final int TOLERANCE = 2;
 
-    /** The allocation that does not depend on the request, such as a new page of the change history. */
-    private static final long NOISE_BYTES = 1 << 20;
+    /**
+     * The allocation that does not depend on the request: periodic work, a new page of the change history, or the classes of a
+     * path that runs for the first time. One such event takes up to 1 MB, and several can coincide.
+     */
+    private static final long NOISE_BYTES = 3 << 20;
 
     private static final int SESSION_MILLIS = 40_000;
 
@@ -99,7 +102,8 @@ class GrowthIT {
 
     @Test
     void allocationGrowsAtMostLinearly() throws Exception {
-        try (Server server = start("snapCount=10000000");
+        // Snapshots and the background check allocate in proportion to all earlier requests.
+        try (Server server = start("snapCount=10000000", "repair.checkIntervalSeconds=0");
                 JMXConnector jmx = attach(server.process())) {
             ThreadMXBean threads = ManagementFactory.newPlatformMXBeanProxy(
                     jmx.getMBeanServerConnection(), ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);
@@ -123,7 +127,7 @@ class GrowthIT {
             }
             assertSurvived(server);
         } catch (Exception | AssertionError failure) {
-            throw new AssertionError("-Dzookit.seed=" + seed, failure);
+            throw new AssertionError("-Dzookit.seed=" + seed + ": " + failure, failure);
         }
     }
 
