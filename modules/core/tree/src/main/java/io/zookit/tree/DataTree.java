@@ -130,6 +130,11 @@ public final class DataTree {
         return znodes.heapBytes(layout);
     }
 
+    /** Returns the heap of the largest znode value, or 0 if it is below a megabyte. */
+    public long largestValueBytes() {
+        return znodes.largestValueBytes();
+    }
+
     /** Returns the length of the longest encoded list of children. Lists below a megabyte may count as 0. */
     public long largestListingBytes() {
         long bytes = 0;

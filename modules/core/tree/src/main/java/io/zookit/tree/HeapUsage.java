@@ -2,6 +2,8 @@ package io.zookit.tree;
 
 import io.zookit.model.Acl;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,8 @@ final class HeapUsage {
      * The array size from which unused region space is tracked. Smaller arrays leave less than 2% of a region unused.
      */
     private static final int LARGE_ARRAY_BYTES = 16 << 10;
+
+    private static final int HUGE_ARRAY_BYTES = 1 << 20;
 
     /**
      * The number of copies counted for each distinct ACL. The tree holds one copy. Each operation that sends, receives
@@ -65,6 +69,9 @@ final class HeapUsage {
     /** The bytes that large arrays leave unused, for each region size; {@code null} until there is a large array. */
     private long @Nullable [] unusedBytes;
 
+    /** The number of arrays of each size from a megabyte; {@code null} until there is one. */
+    private @Nullable NavigableMap<Long, Integer> hugeArrays;
+
     /** Returns the sum for a layout. */
     long bytes(HeapLayout layout) {
         long bytes = layout.compressedReferences() ? compressedBytes : compressedBytes + wideExtraBytes;
@@ -91,6 +98,9 @@ final class HeapUsage {
                 own[i] += others[i] * count;
             }
         }
+        if (other.hugeArrays != null) {
+            other.hugeArrays.forEach((bytes, arrays) -> countHuge(bytes, arrays * count));
+        }
     }
 
     /** Adds arrays with a given number of references. */
@@ -113,7 +123,24 @@ final class HeapUsage {
             for (int i = 0; i < REGION_SIZES; i++) {
                 own[i] += (occupiedBytes(bytes, 1L << (REGION_BITS_MIN + i)) - bytes) * count;
             }
+            if (bytes >= HUGE_ARRAY_BYTES) {
+                countHuge(bytes, count);
+            }
         }
+    }
+
+    private void countHuge(long bytes, int count) {
+        if (hugeArrays == null) {
+            hugeArrays = new TreeMap<>();
+        }
+        if (hugeArrays.merge(bytes, count, Integer::sum) == 0) {
+            hugeArrays.remove(bytes);
+        }
+    }
+
+    /** Returns the size of the largest array, or 0 if it is below a megabyte. */
+    long largestArrayBytes() {
+        return hugeArrays == null || hugeArrays.isEmpty() ? 0 : hugeArrays.lastKey();
     }
 
     /**

@@ -102,6 +102,10 @@ final class ZnodeStore {
         return usage.bytes(layout) + acls.usage.bytes(layout);
     }
 
+    long largestValueBytes() {
+        return usage.largestArrayBytes();
+    }
+
     @Nullable
     Znode root() {
         return root;

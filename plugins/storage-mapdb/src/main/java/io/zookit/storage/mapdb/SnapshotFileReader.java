@@ -3,11 +3,12 @@ package io.zookit.storage.mapdb;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.StorageException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.mapdb.Serializer;
@@ -20,7 +21,7 @@ final class SnapshotFileReader {
     private final CRC32C crc = new CRC32C();
     private final CRC32C crcOfCrcs = new CRC32C();
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
-    private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+    private final List<ByteBuffer> parts = new ArrayList<>();
     private final SnapshotRecords records;
     private int version = SnapshotLayout.RECORDS_VERSION;
     private int sequence;
@@ -129,7 +130,7 @@ final class SnapshotFileReader {
     }
 
     private void take(byte kind, ByteBuffer bytes) {
-        boolean inParts = parts.size() > 0;
+        boolean inParts = !parts.isEmpty();
         switch (kind) {
             case SnapshotLayout.HEADER -> header(bytes);
             case SnapshotLayout.RECORDS -> {
@@ -138,15 +139,25 @@ final class SnapshotFileReader {
                 }
                 records.take(bytes);
             }
-            case SnapshotLayout.PART ->
-                parts.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
+            case SnapshotLayout.PART -> addPart(bytes);
             case SnapshotLayout.LAST_PART -> {
-                parts.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-                records.take(ByteBuffer.wrap(parts.toByteArray()));
-                parts.reset();
+                addPart(bytes);
+                records.take(joinParts());
             }
             default -> throw damaged("the block is of the unknown kind " + kind);
         }
+    }
+
+    private void addPart(ByteBuffer bytes) {
+        parts.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
+    }
+
+    private ByteBuffer joinParts() {
+        ByteBuffer record = ByteBuffer.allocate(
+                parts.stream().mapToInt(ByteBuffer::remaining).sum());
+        parts.forEach(record::put);
+        parts.clear();
+        return record.flip();
     }
 
     private void header(ByteBuffer bytes) {
@@ -184,7 +195,7 @@ final class SnapshotFileReader {
                 || expectedCrc != (int) crcOfCrcs.getValue()
                 || sessions != records.sessions()
                 || nodes != records.nodes()
-                || parts.size() > 0) {
+                || !parts.isEmpty()) {
             throw damaged("the footer does not match the blocks, sessions or znodes that were read");
         }
         return new Footer(hasDigest ? digest : null);

@@ -28,6 +28,7 @@ final class BlockWriter implements SnapshotWriter {
     static final byte FUZZY = 4;
 
     private static final int BLOCK_BYTES = 64 << 10;
+    private static final int KEPT_BYTES_MAX = 2 << 20;
 
     /** An upper bound for the fixed-size fields of any entry. */
     private static final int FIXED_BYTES = 64;
@@ -126,8 +127,14 @@ final class BlockWriter implements SnapshotWriter {
         if (blocks == 0) {
             stored.node(ZnodePath.ROOT, UTF_8.encode(FORMAT), Acl.OPEN_UNSAFE, NO_STAT);
         }
-        byte[] encoded = codec.encode(Coding.bytes(block.flip()), context(zxid, blocks));
+        byte[] encoded = codec.encode(takeBlock(), context(zxid, blocks));
         stored.node("/" + blocks++, ByteBuffer.wrap(encoded), Acl.OPEN_UNSAFE, NO_STAT);
-        block.clear();
+    }
+
+    /** Also releases a buffer that a large value has enlarged, so that at most two copies of that value exist at once. */
+    private byte[] takeBlock() {
+        byte[] bytes = Coding.bytes(block.flip());
+        block = block.capacity() > KEPT_BYTES_MAX ? ByteBuffer.allocate(2 * BLOCK_BYTES) : block.clear();
+        return bytes;
     }
 }

@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Measures the part of the pool that the data must leave for other uses, and reports it so that the leader lowers the
- * data limit. These uses are ordinary connections with their watches, the history for session moves, and the listing
- * of the largest directory, without which its children could not be deleted. Large connections do not count, because
+ * data limit. These uses are ordinary connections with their watches, the history for session moves, and two copies
+ * of the largest listing or value, which reads and snapshots need. Large connections do not count, because
  * one client could then stop all writes; the {@link MemoryShedder} closes them instead.
  *
  * <p>Not thread-safe; used only by the state thread.
@@ -45,8 +45,10 @@ public final class PoolDemand implements TimedTask {
         }
         nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
         MemoryBudget budget = memory.budget();
-        long listingBytes = Math.max(0, 2 * state.tree().largestListingBytes() - budget.requestReserveBytes() / 2);
-        long bytes = clientBytes(budget) + state.history().bytes() + listingBytes;
+        long largestBytes =
+                Math.max(state.tree().largestListingBytes(), state.tree().largestValueBytes());
+        long copyBytes = Math.max(0, 2 * largestBytes - budget.requestReserveBytes() / 2);
+        long bytes = clientBytes(budget) + state.history().bytes() + copyBytes;
         if (Math.abs(bytes - reportedBytes) >= budget.dataReserveBytes() || (bytes == 0 && reportedBytes != 0)) {
             reportedBytes = bytes;
             listener.accept(bytes);

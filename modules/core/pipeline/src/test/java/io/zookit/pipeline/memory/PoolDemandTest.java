@@ -72,4 +72,19 @@ class PoolDemandTest {
         assertTrue(listingBytes > 10 * MEGABYTE);
         assertTrue(listingBytes <= memory.responseBytesMax(false));
     }
+
+    @Test
+    void theLargestValueCanBeReadAtTheLimitAndItsMemoryReturns() {
+        int length = 12 * MEGABYTE;
+        fixture.commitFromLeader(
+                1, 1, new Txn.Create(OpCode.CREATE, "/a", new byte[length], Acl.OPEN_UNSAFE, false, 0, 1));
+        memory.update(budget.dataBytes() - measure(), 0);
+        assertTrue(2L * length <= memory.freeBytes());
+
+        fixture.commitFromLeader(1, 2, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[2 * MEGABYTE], 1));
+        assertEquals(2, fixture.state.tree().largestValueBytes() / MEGABYTE);
+        fixture.commitFromLeader(1, 3, new Txn.Delete(OpCode.DELETE, "/a"));
+        assertEquals(0, fixture.state.tree().largestValueBytes());
+        assertEquals(0, measure());
+    }
 }
