@@ -12,6 +12,7 @@ import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.inspection.Administration;
 import io.zookit.pipeline.inspection.PipelineFacts;
 import io.zookit.pipeline.inspection.PipelineMetrics;
+import io.zookit.pipeline.limits.LowerDataLimit;
 import io.zookit.pipeline.log.LogEvent;
 import io.zookit.pipeline.reload.LiveSettings;
 import io.zookit.pipeline.schedule.CycleTimer;
@@ -279,11 +280,11 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Describes the data limit of another voter that would override the one in the given options.
+     * Returns the data limit of another voter that would override the one in the given options.
      *
      * @throws ServerBusyException if the state thread does not respond in time
      */
-    public Optional<String> lowerDataLimit(PipelineOptions options) {
+    public Optional<LowerDataLimit> lowerDataLimit(PipelineOptions options) {
         return inspection.callOnStateThread(
                 () -> stages.voterBudgets.lowerLimit(options.limits().sizes().heap()));
     }

@@ -6,6 +6,7 @@ import io.zookit.kernel.Plugins;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.Machine;
 import io.zookit.pipeline.Pipeline;
+import io.zookit.pipeline.limits.LowerDataLimit;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.spi.SettingException;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerReloader implements ConfigReloader {
     private static final Logger LOG = LoggerFactory.getLogger(ServerReloader.class);
+    private static final String DATA_LIMIT_KEY = "limits.dataBytes";
 
     private final AtomicReference<Config> running;
     private final Plugins plugins;
@@ -86,10 +88,11 @@ final class ServerReloader implements ConfigReloader {
         Config after = before.withKeysOf(read, reloadable);
         List<String> applied = new ArrayList<>(changes.withValues(isLimit));
         applied.addAll(changes.names(plugins::isReloadable));
+        Optional<LowerDataLimit> lower;
         try {
             Runnable replacePlugins = plugins.prepareReload(after);
             PipelineOptions options = PipelineSettings.of(after, machine);
-            pipeline.lowerDataLimit(options).ifPresent(warnings::add);
+            lower = pipeline.lowerDataLimit(options);
             if (!dryRun && !applied.isEmpty()) {
                 pipeline.reload(options, replacePlugins, sessionId);
                 running.set(after);
@@ -99,7 +102,15 @@ final class ServerReloader implements ConfigReloader {
         }
         Predicate<String> removedUnknown =
                 key -> unknown.contains(key) && read.entry(key).isEmpty();
-        List<String> needRestart = changes.names(reloadable.or(removedUnknown).negate());
+        List<String> needRestart =
+                new ArrayList<>(changes.names(reloadable.or(removedUnknown).negate()));
+        lower.ifPresent(limit -> warnings.add(limit.description()));
+        // A connected voter may be the next to reload.
+        if (lower.isPresent()
+                && !lower.get().connected()
+                && applied.removeAll(changes.withValues(DATA_LIMIT_KEY::equals))) {
+            needRestart.add(DATA_LIMIT_KEY + " on server " + lower.get().serverId());
+        }
         return new ReloadReport(List.of(), warnings, applied, needRestart);
     }
 

@@ -4,6 +4,7 @@ import io.zookit.operation.DataLimit;
 import io.zookit.operation.DataLimit.Budget;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.limits.HeapSettings;
+import io.zookit.pipeline.limits.LowerDataLimit;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.consensus.MemberReport;
@@ -118,20 +119,15 @@ public final class VoterBudgets implements TimedTask {
         enforce();
     }
 
-    /** Describes the limit that would be in effect with the given settings, if that is another voter's lower one. */
-    public Optional<String> lowerLimit(HeapSettings settings) {
+    /** Returns the limit that would be in effect with the given settings, if that is another voter's lower one. */
+    public Optional<LowerDataLimit> lowerLimit(HeapSettings settings) {
         long ownBytes = settings.dataBytes() == 0 ? Long.MAX_VALUE : settings.dataBytes();
         return enforcedVoters(settings).stream()
                 .filter(voter -> budgetOf(voter).bytes() < ownBytes)
                 .min(Comparator.comparingLong(
                                 (MemberReport voter) -> budgetOf(voter).bytes())
                         .thenComparing(MemberReport::connected))
-                .map(voter -> "the data limit in effect is " + budgetOf(voter).bytes() + " bytes, that of server "
-                        + voter.id()
-                        + (voter.connected()
-                                ? ". Raise limits.dataBytes or the heap there too"
-                                : ", which is down. Restart it with a higher limit, or set"
-                                        + " limits.ignoreDisconnectedVoters=true on the other voters and reload them"));
+                .map(voter -> new LowerDataLimit(voter.id(), budgetOf(voter).bytes(), voter.connected()));
     }
 
     /** Returns the ids of the undersized voters. */

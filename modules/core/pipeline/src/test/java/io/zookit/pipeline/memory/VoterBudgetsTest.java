@@ -134,7 +134,7 @@ class VoterBudgetsTest {
     @Test
     void theLimitOfAVoterThatIsDownIsReportedAndCanBeIgnored() {
         report(true, SMALL);
-        String note = budgets.lowerLimit(heap(LARGE)).orElseThrow();
+        String note = budgets.lowerLimit(heap(LARGE)).orElseThrow().description();
         assertTrue(note.contains(SMALL + " bytes, that of server 3, which is down"), note);
 
         HeapSettings ignoring = new HeapSettings(MemoryBudget.of(1 << 30), true, 0, LARGE, true, true);
