@@ -64,8 +64,7 @@ class CapacityIT {
         command.addAll(List.of("--zookit-home", Distribution.built().directory().toString()));
         command.addAll(List.of("--directory", directory.toString()));
         command.addAll(List.of("--java", "-XX:+UseG1GC -XX:TieredStopAtLevel=1"));
-        // A busy machine must not cause an election.
-        command.addAll(List.of("--set", "consensus.zab.heartbeatTimeout=0"));
+
         return Running.start(directory, Map.of(), command);
     }
 }

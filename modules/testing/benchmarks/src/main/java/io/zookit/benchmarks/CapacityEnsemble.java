@@ -16,8 +16,15 @@ final class CapacityEnsemble implements AutoCloseable {
     private static final int MEMBERS = 3;
 
     /** Keeps the speed of the machine from deciding a result. */
-    private static final Map<String, String> SETTINGS =
-            Map.of("initLimit", "60", "syncLimit", "30", "clientPortListenBacklog", "4096");
+    private static final Map<String, String> SETTINGS = Map.of(
+            "initLimit",
+            "60",
+            "syncLimit",
+            "30",
+            "clientPortListenBacklog",
+            "4096",
+            "consensus.zab.heartbeatTimeout",
+            "0");
 
     private final ServerGroup group;
     private final CapacityWatchdog watchdog;

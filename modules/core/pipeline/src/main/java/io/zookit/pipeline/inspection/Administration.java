@@ -168,7 +168,8 @@ public final class Administration implements StateAccess, AutoCloseable {
                 return new Taken(store, last.zxid());
             }
         }
-        throw new ServerBusyException("the snapshot could not be written; see the server log for the cause");
+        throw new ServerBusyException(
+                "the snapshot could not be written, or an election interrupted it; see the server log");
     }
 
     private boolean want(long zxid, boolean toReclaim) {
