@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.APIErrorException;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.apache.zookeeper.KeeperException.MarshallingErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -295,5 +296,22 @@ class FullHeapIT {
         Matcher line = Pattern.compile("(?m)^zk_" + name + "\t(\\d+)$").matcher(mntr);
         assertTrue(line.find(), name + " in " + mntr);
         return Long.parseLong(line.group(1));
+    }
+
+    @Test
+    void aMultiThatExpandsBeyondTheHeapIsRefusedAndASmallerOneSucceeds() throws Exception {
+        try (Server server = Server.start(
+                        Distribution.built(),
+                        directory,
+                        Map.of("SERVER_JVMFLAGS", "-Xmx64m -Djute.maxbuffer=20000000"));
+                Client greedy = Client.connect(server.connectString(), SESSION_MILLIS);
+                Client other = Client.connect(server.connectString(), SESSION_MILLIS)) {
+            Op create = Op.create("/n", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+            assertThrows(ConnectionLossException.class, () -> greedy.zk().multi(Collections.nCopies(140_000, create)));
+
+            assertEquals(
+                    45_000,
+                    other.zk().multi(Collections.nCopies(45_000, create)).size());
+        }
     }
 }

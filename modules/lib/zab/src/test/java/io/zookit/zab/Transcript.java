@@ -98,6 +98,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "leader" -> node.leaderLinkUp(number(words[1]));
             case "cut" -> node.linkDown(number(words[1]));
             case "from" -> node.received(number(words[1]), message(words));
+            case "free" -> freeBytes = number(words[1]);
             case "bytes" -> node.receiving(number(words[1]));
 
             case "appended" -> node.appended(zxid(words[1]));

@@ -81,7 +81,7 @@ final class ObservedReplica implements EnsembleReplica {
     @Override
     public boolean reserveBacklog(long bytes) {
         // Simulated transactions are too small to fill the heap, so a lower limit exercises the refusal.
-        return bytes <= Ensemble.SMALL_LINK_BYTES_MAX && shipped.reserveBacklog(bytes);
+        return bytes <= 4L * Ensemble.SMALL_LINK_BYTES_MAX && shipped.reserveBacklog(bytes);
     }
 
     @Override

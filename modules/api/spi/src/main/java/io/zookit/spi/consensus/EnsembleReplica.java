@@ -48,11 +48,12 @@ public interface EnsembleReplica extends Replica {
     default void logDeferred(long zxid, byte[] record) {}
 
     /**
-     * Sets the size of the transactions that a leader may queue for lagging learners in addition to its {@linkplain
+     * Sets the heap of the transactions that a leader may queue for lagging learners in addition to its {@linkplain
      * io.zookit.spi.MemoryBudget#replicationBytes budget}. The replica takes the memory from its free heap.
      *
      * @param bytes the new total, which replaces the previous one; 0 releases the reservation
-     * @return false, without a change, if an increase does not fit
+     * @return false, without a change, if the total does not fit and is not a decrease. Repeat the call periodically, because
+     *     clients may need the memory
      */
     default boolean reserveBacklog(long bytes) {
         return bytes == 0;

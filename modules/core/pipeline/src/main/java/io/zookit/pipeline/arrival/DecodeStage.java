@@ -337,6 +337,14 @@ public final class DecodeStage {
         Request request = operation == null
                 ? Request.unknown(xid, connection.input().readNanos())
                 : Request.decode(operation, xid, payload, connection.input().readNanos(), role.mayForward());
+        if (!memory.fitsDecoded(request.frameBytes(), request.heapBytes() - request.frameBytes())) {
+            limits.exceeded(
+                    Limit.FRAME_BYTES,
+                    () -> connection.peer().remoteAddress() + " closed: its request expands to " + request.heapBytes()
+                            + " bytes, which the free heap cannot hold. Split the request, or increase the heap");
+            refuse(connection, "a request that expands to " + request.heapBytes() + " bytes");
+            return true;
+        }
         if (!publish(connection, request)) {
             return false;
         }

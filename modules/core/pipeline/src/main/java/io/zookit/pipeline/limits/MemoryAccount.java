@@ -31,14 +31,11 @@ public final class MemoryAccount {
 
     private static final int PROPOSAL_BYTES_MIN = 1 << 20;
 
-    /**
-     * The free memory that a write needs, as a multiple of its length. A member holds up to three copies at once. The rest allows
-     * for fragmentation, because the collector does not move large arrays.
-     */
-    private static final int WRITE_MEMORY_FACTOR = 5;
+    /** The number of copies of a write that a member holds at once while it receives, forwards, logs and applies that write. */
+    private static final int WRITE_COPIES = 3;
 
-    /** A small queued transaction needs as much again for its objects, and a large one for the rest of its heap region. */
-    private static final int BACKLOG_MEMORY_FACTOR = 2;
+    /** The free memory that a write needs, as a multiple of its length. Large arrays fragment the heap, because they are not moved. */
+    private static final int WRITE_MEMORY_FACTOR = WRITE_COPIES + 2;
 
     /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
     private static final int FRAME_BYTES_MIN = 2 << 20;
@@ -107,7 +104,7 @@ public final class MemoryAccount {
         long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
         long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes();
         long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
-        backlogBytesMax = (available - budget.requestReserveBytes() - usedBytes) / 4 * 3;
+        backlogBytesMax = (available - budget.requestReserveBytes() - usedBytes) / 8 * 7;
         available = Math.max(floor, available) - forwardedBytes - backlogBytes;
         freeBytes = Math.max(floor / 2, available - pluginBytes.get());
         pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
@@ -147,7 +144,7 @@ public final class MemoryAccount {
 
     /** Returns all memory that is charged to clients. */
     public long clientBytes() {
-        return residentClientBytes() + requestBytes() + forwardedBytes + proposalBytes + outputBytes;
+        return residentClientBytes() + requestBytes() + forwardedBytes + proposalBytes + outputBytes + backlogBytes;
     }
 
     /** Returns the charges that exist only while requests are in progress. They are 0 on an idle server. */
@@ -169,7 +166,7 @@ public final class MemoryAccount {
 
     /** Returns the memory of the data and of all clients. */
     public long accountedBytes() {
-        return dataBytes + clientBytes() + pluginBytes.get() + backlogBytes;
+        return dataBytes + clientBytes() + pluginBytes.get();
     }
 
     /** Returns the heap that a snapshot in progress may retain. */
@@ -242,8 +239,17 @@ public final class MemoryAccount {
 
     /** Returns the length of the largest frame that the server can process now. */
     public long frameBytesMax() {
-        long available = freeBytes + inputBytes.get() + budget().replicationBytes();
-        return Math.max(FRAME_BYTES_MIN, Math.min(available / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
+        return Math.max(
+                FRAME_BYTES_MIN, Math.min(bytesForOneRequest() / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
+    }
+
+    /** Returns whether a frame still fits together with the objects into which it expands, such as the operations of a multi. */
+    public boolean fitsDecoded(int length, long objectBytes) {
+        return length <= FRAME_BYTES_MIN || (long) WRITE_COPIES * length + objectBytes <= bytesForOneRequest();
+    }
+
+    private long bytesForOneRequest() {
+        return freeBytes + inputBytes.get() + budget().replicationBytes();
     }
 
     /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */
@@ -307,14 +313,13 @@ public final class MemoryAccount {
     // ---- proposals
 
     /**
-     * Sets the size of the transactions that a leader queues for paused members beyond the replication buffers. They may take
-     * three quarters of the unused part of the pool. Called by the consensus, from one thread at a time.
+     * Sets the heap of the transactions that a leader queues for paused members beyond the replication buffers. They may take
+     * seven eighths of the unused part of the pool. Called by the consensus, from one thread at a time.
      *
-     * @return false, without a change, if an increase does not fit
+     * @return false, without a change, if the amount does not fit and is not a decrease
      */
-    public boolean reserveBacklog(long txnBytes) {
-        long bytes = BACKLOG_MEMORY_FACTOR * txnBytes;
-        if (bytes > backlogBytes && bytes > backlogBytesMax) {
+    public boolean reserveBacklog(long bytes) {
+        if (bytes >= backlogBytes && bytes > Math.max(0, backlogBytesMax)) {
             return false;
         }
         backlogBytes = bytes;
@@ -374,6 +379,7 @@ public final class MemoryAccount {
     public void writeTo(Measurements measurements) {
         measurements.put("client_memory_bytes", clientBytes());
         measurements.put("plugin_memory_bytes", pluginBytes.get());
-        measurements.put("request_memory_bytes", requestBytes() + forwardedBytes + proposalBytes + outputBytes);
+        measurements.put(
+                "request_memory_bytes", requestBytes() + forwardedBytes + proposalBytes + outputBytes + backlogBytes);
     }
 }

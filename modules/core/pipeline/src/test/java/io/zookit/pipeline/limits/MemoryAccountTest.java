@@ -100,14 +100,14 @@ class MemoryAccountTest {
     @Test
     void theBacklogForPausedMembersUsesOnlyWhatThePoolLeaves() {
         long free = memory.freeBytes();
-        assertTrue(memory.reserveBacklog(60 * MEGABYTE));
-        assertFalse(memory.reserveBacklog(70 * MEGABYTE));
+        assertTrue(memory.reserveBacklog(120 * MEGABYTE));
+        assertFalse(memory.reserveBacklog(160 * MEGABYTE));
         memory.update(0, 0);
         assertEquals(free - 120 * MEGABYTE, memory.freeBytes());
 
         memory.update(memory.budget().poolBytes(), 0);
         assertTrue(memory.reserveBacklog(MEGABYTE), "a decrease always succeeds");
-        assertFalse(memory.reserveBacklog(2 * MEGABYTE));
+        assertFalse(memory.reserveBacklog(MEGABYTE), "the data has taken the memory");
         assertTrue(memory.reserveBacklog(0));
         assertEquals(0, memory.transientCharges().get("backlog"));
     }

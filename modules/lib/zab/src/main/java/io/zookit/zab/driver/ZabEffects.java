@@ -107,8 +107,8 @@ public interface ZabEffects {
     default void replay(long zxid) {}
 
     /**
-     * Sets the size of the transactions that may be queued for learners beyond {@code linkBytesMax}. Returns false, without a
-     * change, if there is no memory for an increase.
+     * Sets the heap of the transactions that may be queued for learners beyond {@code linkBytesMax}. Returns false, without a
+     * change, if the amount does not fit and is not a decrease.
      */
     default boolean reserveBacklog(long bytes) {
         return bytes == 0;

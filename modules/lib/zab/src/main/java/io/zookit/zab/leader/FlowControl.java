@@ -74,6 +74,11 @@ final class FlowControl {
         return waiting ? committedZxid : committableZxid;
     }
 
+    /** Disconnects a paused learner if data or clients now need the memory of its transactions. */
+    void renewBacklog() {
+        learners.renewBacklog().filter(learner -> !isNeeded(learner)).ifPresent(learners::dropAsTooSlow);
+    }
+
     private boolean isPaused(Learner learner, long silenceMillis) {
         return isMember(learner) && silenceMillis >= clock.tickMillis() / 10 + transferMillis(learner);
     }

@@ -419,6 +419,7 @@ public final class Leading extends ActiveRole {
             pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
             wholeTick = !wholeTick;
             stalls.dropFollowers();
+            broadcast.flow().renewBacklog();
             learners.ping(broadcast.lastProposed());
             syncs.join();
             synchronization.resumeThrottled();

@@ -30,11 +30,17 @@ public final class Learner {
     /** The approximate size of a message, excluding its transaction. */
     private static final int MESSAGE_BYTES = 32;
 
+    /** The heap of a queued message that has a batch of its own, excluding its transaction. */
+    private static final int MESSAGE_HEAP_BYTES = 160;
+
+    /** A longer transaction can leave as much of its heap region unused. */
+    private static final int DENSE_TXN_BYTES = 256 << 10;
+
     private final ZabEffects effects;
     private final long link;
 
     /** An outstanding ping, with the last proposal and the number of bytes that were sent before it. */
-    private record OpenPing(long zxid, long sentBytes) {}
+    private record OpenPing(long zxid, long sentBytes, long sentHeapBytes) {}
 
     private final ArrayDeque<OpenPing> pings = new ArrayDeque<>();
 
@@ -61,6 +67,8 @@ public final class Learner {
     private long ackMillis;
     private long sentBytes;
     private long confirmedBytes;
+    private long sentHeapBytes;
+    private long confirmedHeapBytes;
     private long owesSinceMillis = Long.MAX_VALUE;
 
     /** The lag that is tolerated beyond the limit, because the learner has paused. */
@@ -221,7 +229,7 @@ public final class Learner {
         step = Step.SYNCED;
         ackedZxid = Math.max(ackedZxid, historyEnd);
         progressMillis = nowMillis;
-        confirm(sentBytes);
+        confirm(sentBytes, sentHeapBytes);
         owesSinceMillis = Long.MAX_VALUE;
     }
 
@@ -271,20 +279,28 @@ public final class Learner {
 
     public void send(QuorumMessage message) {
         sentBytes += MESSAGE_BYTES;
+        sentHeapBytes += MESSAGE_HEAP_BYTES;
         effects.send(link, message);
     }
 
     public void send(QuorumMessage message, int txnBytes) {
         sentBytes += txnBytes;
+        sentHeapBytes += txnBytes > DENSE_TXN_BYTES ? 2L * txnBytes : txnBytes;
         largestTxnBytes = Math.max(largestTxnBytes, txnBytes);
         send(message);
     }
 
     /** Half of the confirmed bytes reduce the allowance, so that the learner catches up while commits continue. */
-    private void confirm(long throughBytes) {
+    private void confirm(long throughBytes, long throughHeapBytes) {
         long reduced = Math.max(0, allowanceBytes - (throughBytes - confirmedBytes) / 2);
         confirmedBytes = throughBytes;
+        confirmedHeapBytes = throughHeapBytes;
         allowanceBytes = Math.min(reduced, unconfirmedBytes());
+    }
+
+    /** Estimates the heap that a part of the unconfirmed bytes takes in the queue. */
+    long heapBytes(long bytes) {
+        return (long) ((double) bytes / Math.max(1, unconfirmedBytes()) * (sentHeapBytes - confirmedHeapBytes));
     }
 
     long allowanceBytes() {
@@ -387,7 +403,7 @@ public final class Learner {
     public long ping(long zxid) {
         if (step == Step.SERVING) {
             pingsSent++;
-            pings.add(new OpenPing(zxid, sentBytes));
+            pings.add(new OpenPing(zxid, sentBytes, sentHeapBytes));
         }
         send(new QuorumMessage.Ping(zxid));
         return pingsSent;
@@ -405,7 +421,7 @@ public final class Learner {
         }
         pingsAnswered++;
         owesSinceMillis = Long.MAX_VALUE;
-        confirm(Math.max(confirmedBytes, ping.sentBytes()));
+        confirm(Math.max(confirmedBytes, ping.sentBytes()), ping.sentHeapBytes());
         return true;
     }
 

@@ -7,9 +7,11 @@ import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -224,20 +226,31 @@ public final class Learners {
     /** Raises the limit of a lagging learner to its current lag. Returns false if there is no memory for that. */
     public boolean tolerateLag(Learner learner, long committedZxid) {
         long bytes = learner.lagBytes(committedZxid) - lagBytesMax();
-        if (bytes > reservedBytes) {
-            if (!effects.reserveBacklog(bytes)) {
+        long heapBytes = learner.heapBytes(bytes);
+        if (heapBytes > reservedBytes) {
+            if (!effects.reserveBacklog(heapBytes)) {
                 return false;
             }
-            reservedBytes = bytes;
+            reservedBytes = heapBytes;
         }
         learner.allowanceBytes(bytes);
         return true;
     }
 
+    /** Renews the memory for the allowances. If it is no longer available, returns the learner with the largest one. */
+    public Optional<Learner> renewBacklog() {
+        releaseUnusedBacklog();
+        return reservedBytes == 0 || effects.reserveBacklog(reservedBytes)
+                ? Optional.empty()
+                : all().stream().max(Comparator.comparingLong(Learner::allowanceBytes));
+    }
+
     private void releaseUnusedBacklog() {
         if (reservedBytes > 0) {
-            long needed =
-                    all().stream().mapToLong(Learner::allowanceBytes).max().orElse(0);
+            long needed = all().stream()
+                    .mapToLong(each -> each.heapBytes(each.allowanceBytes()))
+                    .max()
+                    .orElse(0);
             if (needed < reservedBytes && effects.reserveBacklog(needed)) {
                 reservedBytes = needed;
             }
@@ -250,7 +263,6 @@ public final class Learners {
 
     /** Pings all synchronized learners. */
     public void ping(long lastProposed) {
-        releaseUnusedBacklog();
         for (Learner learner : byLink.values()) {
             if (learner.isSynced()) {
                 learner.ping(lastProposed);
