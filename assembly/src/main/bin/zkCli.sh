@@ -22,7 +22,7 @@ use_utf8
 
 # From the class path: java would take -server after a module's name for an option of its own.
 classpath=""
-for part in zookit-launchers zookit-shell zookit-client zookit-relay zookit-subtree zookit-tree zookit-model zookit-wire zookit-tls zookit-sasl zookit-spi slf4j-api picocli \
+for part in zookit-launchers zookit-shell zookit-client zookit-config zookit-relay zookit-subtree zookit-tree zookit-model zookit-wire zookit-tls zookit-sasl zookit-spi slf4j-api picocli \
   jline-reader jline-terminal jline-native; do
   for jar in "$ZOOLIBDIR/$part"*.jar; do
     # A distribution may leave JLine out.

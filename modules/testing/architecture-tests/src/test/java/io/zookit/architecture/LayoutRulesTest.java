@@ -164,7 +164,14 @@ class LayoutRulesTest {
                             "io.zookit.model",
                             "io.zookit.wire")),
             Map.entry("recipes", Set.of("io.zookit.client")),
-            Map.entry("shell", Set.of("io.zookit.subtree", "io.zookit.client", "io.zookit.tree", "io.zookit.wire")),
+            Map.entry(
+                    "shell",
+                    Set.of(
+                            "io.zookit.config",
+                            "io.zookit.subtree",
+                            "io.zookit.client",
+                            "io.zookit.tree",
+                            "io.zookit.wire")),
             Map.entry("benchmarks", Set.of()),
             Map.entry("test-server", Set.of()),
             Map.entry("junit", Set.of("io.zookit.server", "io.zookit.spi", "org.junit.jupiter.api")),
