@@ -83,7 +83,12 @@ public final class RecentChanges {
                 .filter(page -> page.lastZxid() > zxid)
                 .mapToLong(ChangePage::bytes)
                 .sum();
-        return zxid >= knownAfter && laterBytes <= bytesMax / 4 * 3;
+        return zxid >= knownAfter && leavesMargin(laterBytes, bytesMax);
+    }
+
+    /** Returns whether a quarter of a history's memory can be filled before any of its latest bytes are evicted. */
+    static boolean leavesMargin(long latestBytes, long bytesMax) {
+        return latestBytes <= bytesMax / 4 * 3;
     }
 
     /** Marks the history up to and including a zxid as unknown or incomplete. */

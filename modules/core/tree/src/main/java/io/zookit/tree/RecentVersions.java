@@ -65,7 +65,7 @@ public final class RecentVersions {
             }
             laterBytes += version.heapBytes();
         }
-        return covers(markedZxid) && laterBytes <= bytesMax / 4 * 3;
+        return covers(markedZxid) && RecentChanges.leavesMargin(laterBytes, bytesMax);
     }
 
     /**
