@@ -531,7 +531,7 @@ public final class Client implements AutoCloseable {
      * Adds credentials for this connection and all later ones ({@code addAuth}). The future completes when a server
      * accepts them. If a server rejects them, the session ends and the future fails with {@link ErrorCode#AUTH_FAILED}.
      * If no server is reached in time, it fails with {@link ErrorCode#CONNECTION_LOSS} and the credentials are
-     * discarded. With a Zookit server, credentials that expire replace earlier ones for the same identities.
+     * discarded. With a Zookit server, only the latest eight expiring credentials for the same identities are kept.
      */
     public CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
         return sender.authenticate(scheme, secret);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The client's {@code addAuth} credentials, which are sent again on every connection until a renewal replaces them. */
+/** The client's {@code addAuth} credentials, which are sent again on every connection until renewals replace them. */
 final class Credentials {
     /** @param call the call of credentials that no server has accepted yet, or {@code null} */
     private record Entry(byte[] body, @Nullable Call<Boolean> call) {}

@@ -11,9 +11,9 @@ import io.zookit.wire.RelayConnect;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,12 +154,12 @@ final class SessionMover implements RelayEffects<Endpoint> {
     }
 
     @Override
-    public @Nullable Endpoint connect(Set<Endpoint> excluded) {
-        for (int tried = 0; tried <= addresses.count() + excluded.size(); tried++) {
+    public @Nullable Endpoint connect(Predicate<Endpoint> eligible) {
+        // The count is an estimate, because each name is resolved only when it is reached.
+        for (int tried = 0; tried <= 2 * addresses.count(); tried++) {
             try {
                 Endpoint next = addresses.next();
-                // A single address may be a load balancer with other members behind it.
-                if (!excluded.contains(next) || addresses.count() == 1) {
+                if (eligible.test(next)) {
                     candidate = channels.apply(next);
                     return next;
                 }

@@ -35,10 +35,13 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
             List<String> persistent,
             List<String> persistentRecursive)
             implements RequestBody {
+        int count() {
+            return data.size() + exist.size() + child.size() + persistent.size() + persistentRecursive.size();
+        }
+
         @Override
         public long objectBytes() {
-            return (data.size() + exist.size() + child.size() + persistent.size() + persistentRecursive.size())
-                    * RequestObjects.PATH_BYTES;
+            return count() * RequestObjects.PATH_BYTES;
         }
     }
 

@@ -13,6 +13,7 @@ import io.zookit.watch.WatchConsumer;
 import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.Xid;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -48,6 +49,13 @@ public final class WatchReplay {
                 && register(watches, WatchCatchUp.CHILD, set.child(), context)
                 && register(watches, WatchCatchUp.PERSISTENT, set.persistent(), context)
                 && register(watches, WatchCatchUp.PERSISTENT_RECURSIVE, set.persistentRecursive(), context);
+    }
+
+    /** Returns whether a request is the empty setWatches2 that ends a replay, and has no other effect. */
+    public static boolean isEndMarker(Request request) {
+        return request.xid() == Xid.RELAY_RESUME
+                && request.body() instanceof SetWatchesOperation.SetWatches set
+                && set.count() == 0;
     }
 
     /** Sends the events up to and including a zxid. Returns false, and sends none, if changes are no longer retained. */

@@ -40,6 +40,7 @@ class SessionMoveTest {
     private ConnectResponse session;
     private long cursor;
     private int firstPlace;
+    private int protocolVersion;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -138,12 +139,7 @@ class SessionMoveTest {
 
         move(ensemble.otherFollower(), 1);
         for (String token : List.of("expired", "alice-renewed")) {
-            send(Xid.AUTH, OpCode.AUTH, body -> {
-                body.writeInt(0);
-                body.writeString("token");
-                body.writeString(token);
-            });
-            assertEquals(0, next().error());
+            assertEquals(0, authenticate(token).error());
         }
         setWatches(Xid.RELAY_WATCHES, List.of(List.of("/token"), List.of(), List.of(), List.of(), List.of()));
         create(1, OpCode.CREATE, "/token/child");
@@ -151,6 +147,16 @@ class SessionMoveTest {
         assertEquals(0, next().error());
         assertEquals(
                 RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS, notice(relay).flags());
+    }
+
+    @Test
+    void onlyARelayThatRequestsRenewalKeysGetsThem() {
+        move(ensemble.otherFollower(), 1);
+        assertEquals(0, authenticate("alice").zxid());
+
+        protocolVersion = RelayConnect.ABILITY;
+        move(firstPlace, 2);
+        assertTrue(authenticate("alice").zxid() < 0);
     }
 
     @Test
@@ -250,8 +256,8 @@ class SessionMoveTest {
         // Opening a session brings the member up to date.
         plain(place);
         RawClient client = connect(place);
-        ConnectRequest request =
-                new ConnectRequest(0, 0, TIMEOUT_MILLIS, session.sessionId(), session.password(), false, true);
+        ConnectRequest request = new ConnectRequest(
+                protocolVersion, 0, TIMEOUT_MILLIS, session.sessionId(), session.password(), false, true);
         JuteWriter frame = new JuteWriter(256);
         new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(cursor, number, 0, true, true))
                 .write(frame);
@@ -262,7 +268,7 @@ class SessionMoveTest {
     private void move(int place, int number) {
         relay = attempt(place, number);
         JuteReader response = JuteReader.of(relay.readFrame());
-        assertEquals(0, response.readInt());
+        assertEquals(protocolVersion, response.readInt());
         assertEquals(TIMEOUT_MILLIS, response.readInt());
         assertEquals(cursor, notice(relay).zxid());
     }
@@ -276,6 +282,15 @@ class SessionMoveTest {
     private static Kind lastNotice(RawClient client) {
         Kind kind = notice(client).kind();
         return kind == Kind.HEARTBEAT ? lastNotice(client) : kind;
+    }
+
+    private Frame authenticate(String token) {
+        send(Xid.AUTH, OpCode.AUTH, body -> {
+            body.writeInt(0);
+            body.writeString("token");
+            body.writeString(token);
+        });
+        return next();
     }
 
     private Frame next() {

@@ -2,9 +2,10 @@ package io.zookit.relay;
 
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The search for a member that takes a session: its first one, or the next. Decides which members to try, how long to wait, and when to give up.
+ * One move of a session, to its first member or to the next. Decides which members to try, how long to wait, and when to give up.
  *
  * @param <M> identifies a member
  */
@@ -16,6 +17,7 @@ final class Move<M> {
     private final MoveCause cause;
     private final long startMillis;
     private final Set<M> refusing = new HashSet<>(0);
+    private @Nullable M target;
     private long giveUpMillis;
     private int failures;
     private int timeouts;
@@ -45,9 +47,18 @@ final class Move<M> {
         return failures == 0 && (cause == MoveCause.MEMBER_LEAVING || cause == MoveCause.REQUESTED);
     }
 
-    /** Returns the members that must not be tried again. */
-    Set<M> refusing() {
-        return refusing;
+    /** Restricts the move to one member; {@code null} allows any. */
+    void target(@Nullable M member) {
+        target = member;
+    }
+
+    /** Returns whether a member may be tried. */
+    boolean allows(M member) {
+        return !refusing.contains(member) && (target == null || target.equals(member));
+    }
+
+    boolean allowsAll() {
+        return refusing.isEmpty() && target == null;
     }
 
     /** Grows with each timeout, because a move waits for the disks of a quorum. */
@@ -61,20 +72,19 @@ final class Move<M> {
         return failures++ == 0 ? 0 : Math.min(BACKOFF_MILLIS_MAX, (long) failures * BACKOFF_STEP_MILLIS);
     }
 
-    /** Records the reason for a refusal. */
-    void refused(String reason) {
+    /** Records a refusal. After a permanent one the others probably refuse too, so they get only a short time, and the client reconnects early. */
+    void refused(M member, String reason, boolean permanently, long now) {
         lastRefusal = reason;
-    }
-
-    /** Excludes a member. The others probably refuse too, so they get only a short time, and the client reconnects early. */
-    void refusedPermanently(M member, long now) {
-        refusing.add(member);
-        giveUpMillis = Math.min(giveUpMillis, now + options.heartbeatMillis());
+        if (permanently) {
+            refusing.add(member);
+            giveUpMillis = Math.min(giveUpMillis, now + options.heartbeatMillis());
+        }
     }
 
     /** Gives every member another chance after the old connection is lost. They have no reason to be cautious now. */
     void connectionLost(long now) {
         refusing.clear();
+        target = null;
         giveUpMillis = Math.max(giveUpMillis, now + options.silenceMillis());
     }
 

@@ -1,6 +1,6 @@
 package io.zookit.relay;
 
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +31,10 @@ public interface RelayEffects<M> {
      * Starts to connect to a candidate. The result is a call of {@link SessionRelay#candidateConnected} or {@link SessionRelay#candidateClosed}.
      * The relay enforces the timeout and the delay between attempts.
      *
-     * @return the chosen member, or {@code null} if there is none besides the excluded ones
+     * @return the chosen member, or {@code null} if none is eligible
      */
     @Nullable
-    M connect(Set<M> excluded);
+    M connect(Predicate<M> eligible);
 
     /** Sends a frame on the candidate connection. */
     void sendToCandidate(byte[] frame);

@@ -4,23 +4,26 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The bodies of the accepted auth packets that must be sent again on a new connection. A member responds to credentials that expire with a
- * negative <em>renewal key</em>, which is equal for all that grant the same identities. Only the latest body with each key is kept, so the
- * renewals of a token do not accumulate. Not thread-safe.
+ * negative <em>renewal key</em>, which is equal for all that grant the same identities. Only the latest few bodies with each key are kept,
+ * so the renewals of a token do not accumulate. Not thread-safe.
  */
 public final class RetainedCredentials {
-    /** A connection cannot have more identities, so the oldest keys beyond this number belong to expired credentials. */
-    private static final int KEYS_MAX = 1_000;
+    /** More than one, because a later token may expire sooner, and all tokens that grant no identity yet have one key. */
+    private static final int PER_KEY_MAX = 8;
 
-    /** @param key the renewal key, or 0 */
-    private record Entry(byte[] body, long key) {}
+    /** Bounds the credentials that expire, even if each has other identities. A connection cannot have more identities. */
+    private static final int EXPIRING_MAX = 1_000;
 
-    /** By content, in the order of sending. */
-    private final Map<ByteBuffer, Entry> entries = new LinkedHashMap<>(2);
+    /** By content, in the order of their first acceptance. */
+    private final Map<ByteBuffer, byte[]> bodies = new LinkedHashMap<>(2);
 
-    private final Map<Long, ByteBuffer> latest = new LinkedHashMap<>(2);
+    /** The renewal keys of the bodies that have one, oldest first. */
+    private final Map<ByteBuffer, Long> keys = new LinkedHashMap<>(2);
+
     private long bytes;
 
     /** Creates an empty set. */
@@ -34,37 +37,37 @@ public final class RetainedCredentials {
      */
     public void accepted(byte[] body, long renewalKey) {
         ByteBuffer content = ByteBuffer.wrap(body);
-        remove(content);
-        long key = Math.min(0, renewalKey);
-        if (latest.containsKey(key)) {
-            remove(latest.get(key));
+        if (bodies.putIfAbsent(content, body) == null) {
+            bytes += Frames.heapBytes(body);
         }
-        entries.put(content, new Entry(body, key));
-        bytes += Frames.heapBytes(body);
-        if (key != 0) {
-            latest.put(key, content);
+        // A body keeps its first key. A member that lacks a signing key reports the same key for unrelated tokens.
+        if (renewalKey >= 0 || keys.putIfAbsent(content, renewalKey) != null) {
+            return;
         }
-        if (latest.size() > KEYS_MAX) {
-            remove(latest.values().iterator().next());
+        List<ByteBuffer> renewals = keys.entrySet().stream()
+                .filter(entry -> entry.getValue() == renewalKey)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (renewals.size() > PER_KEY_MAX) {
+            remove(renewals.get(0));
+        } else if (keys.size() > EXPIRING_MAX) {
+            remove(keys.keySet().iterator().next());
         }
     }
 
     private void remove(ByteBuffer content) {
-        Entry removed = entries.remove(content);
-        if (removed != null) {
-            latest.remove(removed.key());
-            bytes -= Frames.heapBytes(removed.body());
-        }
+        keys.remove(content);
+        bytes -= Frames.heapBytes(Objects.requireNonNull(bodies.remove(content)));
     }
 
     /** Returns the bodies, in the order in which to send them. */
     public List<byte[]> bodies() {
-        return entries.values().stream().map(Entry::body).toList();
+        return List.copyOf(bodies.values());
     }
 
     void clear() {
-        entries.clear();
-        latest.clear();
+        bodies.clear();
+        keys.clear();
         bytes = 0;
     }
 

@@ -1,20 +1,17 @@
 package io.zookit.relay;
 
+import io.zookit.relay.MemberSearch.Step;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayConnect.ForwardedClient;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * @param <M> identifies a member
  */
 public final class SessionRelay<M> {
-    private static final long NEVER = Long.MAX_VALUE;
-    /** How long a planned move waits for outstanding responses. A leaving member waits twice as long. */
-    private static final int DRAIN_MILLIS = 500;
-
     /** An attempt is abandoned if the member sends more than this while the candidate decides. */
     private static final int DEFERRED_BYTES_MAX = 256 << 10;
 
@@ -48,30 +41,15 @@ public final class SessionRelay<M> {
         CLOSED
     }
 
-    /** The step of the search for another member. */
-    private enum Step {
-        NONE,
-        /** Waiting for outstanding responses before a planned move. */
-        DRAINING,
-        /** Waiting for the next attempt. */
-        BACKOFF,
-        CONNECTING,
-        /** Waiting for the candidate's decision. The member's frames are deferred, so that the cursor stays where it is. */
-        HANDSHAKING
-    }
-
     private final RelayOptions options;
     private final RelayEffects<M> effects;
     private final @Nullable ForwardedClient client;
     private final SessionStream stream;
+    private final MemberSearch<M> search;
 
-    /** The client's request until the session is established, and then the request that resumes it. */
-    private @Nullable ConnectRequest connect;
-
-    private long sessionId;
+    private @Nullable SessionHandshake handshake;
     private long lastClientMillis;
     private boolean adopted;
-    private int attemptNumber;
     private String closeDetail = "";
 
     // The member connection.
@@ -85,17 +63,10 @@ public final class SessionRelay<M> {
     /** Whether a CLOSE is no reason to give up: the member is leaving, or may be fenced by an attempt of this relay. */
     private boolean expectsClose;
 
-    // The move, which lasts until the end of its replay.
-    private @Nullable Move<M> move;
-    private Step step = Step.NONE;
-    private long stepDeadline = NEVER;
-    private @Nullable M candidate;
-
     // What the member has done during the step HANDSHAKING.
     private final Deque<byte[]> deferred = new ArrayDeque<>(0);
     private long deferredBytes;
     private boolean deferredClose;
-    private long recoveryDeadline = NEVER;
 
     /** @param client the client for which a gateway connects, or {@code null} if the caller is the client */
     public SessionRelay(RelayOptions options, RelayEffects<M> effects, @Nullable ForwardedClient client) {
@@ -103,6 +74,7 @@ public final class SessionRelay<M> {
         this.effects = effects;
         this.client = client;
         this.stream = new SessionStream(effects, options.retainedBytesMax());
+        this.search = new MemberSearch<>(options, effects);
     }
 
     // ---- the client
@@ -115,8 +87,7 @@ public final class SessionRelay<M> {
         begin(sent, now);
         lastClientMillis = now;
         adopted = true;
-        candidate = connected;
-        enter(Step.HANDSHAKING, NEVER);
+        search.adopt(connected);
     }
 
     /** Handles a frame from the client. The first one is its connect request. */
@@ -126,7 +97,7 @@ public final class SessionRelay<M> {
             if (phase == Phase.NEW) {
                 open(ConnectRequest.read(Frames.payload(frame)), now);
             } else if (phase != Phase.CLOSED) {
-                stream.requests().add(Request.of(frame, now), connect().timeoutMillis());
+                stream.requests().add(Request.of(frame, now), handshake().timeoutMillis());
                 sendRequests();
             }
         } catch (WireFormatException malformed) {
@@ -138,33 +109,22 @@ public final class SessionRelay<M> {
         if (RelayConnect.isPrefix(request)) {
             throw new WireFormatException("the client is itself a relay");
         }
-        // The notices end here, so the client must not expect any.
-        begin(
-                new ConnectRequest(
-                        request.protocolVersion() & ~RelayConnect.ABILITY,
-                        request.lastZxidSeen(),
-                        request.timeoutMillis(),
-                        request.sessionId(),
-                        request.password(),
-                        request.readOnly(),
-                        request.hasReadOnly()),
-                now);
+        begin(request, now);
         attempt(now);
     }
 
     private void begin(ConnectRequest request, long now) {
-        connect = request;
+        handshake = new SessionHandshake(request, options.heartbeatMillis(), client);
         phase = Phase.DETACHED;
         stream.passesRenewalKeys((request.protocolVersion() & ChangesRequest.ABILITY) != 0);
         // A client's own reconnect is unconditional, so it must not be repeated when the client may have gone
         // elsewhere.
-        long limitMillis = isClientResuming() ? options.silenceMillis() : moveTimeoutMillis();
-        move = new Move<>(options, MoveCause.CONNECTION_LOST, now, now + limitMillis);
+        long limitMillis = handshake().isClientResuming() ? options.silenceMillis() : moveTimeoutMillis();
+        search.begin(MoveCause.CONNECTION_LOST, now, limitMillis);
     }
 
     private void sendRequests() {
-        boolean holds = step == Step.HANDSHAKING || (step != Step.NONE && move().holdsRequests());
-        if (hasMember() && !holds) {
+        if (hasMember() && !search.holdsRequests()) {
             stream.sendRequests();
         }
     }
@@ -186,7 +146,7 @@ public final class SessionRelay<M> {
             } else if (notice.has(RelayNotice.UNCONFIRMED)) {
                 unconfirmedMillis = now;
             }
-            if (step == Step.HANDSHAKING) {
+            if (search.is(Step.HANDSHAKING)) {
                 defer(frame, now);
             } else if (notice != null) {
                 memberNotice(notice, now);
@@ -202,11 +162,10 @@ public final class SessionRelay<M> {
     public void memberReceiving(long now) {
         lastLifeMillis = now;
         silenceEndMillis = now + options.silenceMillis();
-        if (step == Step.NONE || !hasMember() || move().cause() != MoveCause.UNRESPONSIVE) {
+        if (!search.isActive() || !hasMember() || move().cause() != MoveCause.UNRESPONSIVE) {
             return;
-        } else if (step == Step.HANDSHAKING) {
-            // The candidate may have taken the session already.
-            recoveryDeadline = Math.min(recoveryDeadline, now + options.heartbeatMillis());
+        } else if (search.is(Step.HANDSHAKING)) {
+            search.memberRecovered(now);
         } else {
             stay();
         }
@@ -229,14 +188,15 @@ public final class SessionRelay<M> {
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && phase == Phase.REPLAYING) {
             M refusing = Objects.requireNonNull(member);
             detach(MoveCause.REFUSED, now);
-            refused(refusing, notice.reason(), notice.has(RelayNotice.PERMANENT), now);
-            if (step != Step.CONNECTING) {
+            move().refused(refusing, notice.reason(), notice.has(RelayNotice.PERMANENT), now);
+            if (!search.is(Step.CONNECTING)) {
                 retry(MoveCause.REFUSED, now);
             }
         } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
             expectsClose = true;
             stay();
-            drain(MoveCause.MEMBER_LEAVING, now);
+            startMove(MoveCause.MEMBER_LEAVING, now);
+            drain(now);
         }
     }
 
@@ -249,7 +209,7 @@ public final class SessionRelay<M> {
             effects.moved(move().cause(), now - move().startMillis());
             phase = Phase.SERVING;
             stay();
-        } else if (step == Step.DRAINING && stream.requests().oldest() == null) {
+        } else if (search.is(Step.DRAINING) && stream.requests().oldest() == null) {
             attempt(now);
         } else {
             sendRequests();
@@ -260,18 +220,19 @@ public final class SessionRelay<M> {
     public void memberClosed(long now) {
         if (!hasMember()) {
             return;
-        } else if (step == Step.HANDSHAKING) {
+        }
+        search.memberClosed();
+        if (search.is(Step.HANDSHAKING)) {
             // The candidate's move closes this connection too.
             deferredClose = true;
-            recoveryDeadline = NEVER;
             return;
         }
         boolean wasReplaying = phase == Phase.REPLAYING;
-        if (move == null) {
+        if (!search.hasMove()) {
             startMove(MoveCause.CONNECTION_LOST, now);
         }
         detach(MoveCause.CONNECTION_LOST, now);
-        if (step == Step.CONNECTING) {
+        if (search.is(Step.CONNECTING)) {
             return;
         } else if (wasReplaying) {
             retry(MoveCause.CONNECTION_LOST, now);
@@ -297,22 +258,28 @@ public final class SessionRelay<M> {
         }
     }
 
-    // ---- the search for another member
+    // ---- moves
 
     /** Moves the session once the outstanding responses have arrived. Does nothing if it cannot be moved, or if they take too long. */
     public void move(long now) {
-        if (phase == Phase.SERVING && step == Step.NONE) {
-            drain(MoveCause.REQUESTED, now);
+        move(null, now);
+    }
+
+    /** Like {@link #move(long)}, but tries only the given member, if any, unless the current one fails. */
+    public void move(@Nullable M target, long now) {
+        if (phase == Phase.SERVING && !search.isActive()) {
+            startMove(MoveCause.REQUESTED, now);
+            move().target(target);
+            drain(now);
         }
     }
 
     private void startMove(MoveCause cause, long startMillis) {
-        move = new Move<>(options, cause, startMillis, startMillis + moveTimeoutMillis());
+        search.begin(cause, startMillis, moveTimeoutMillis());
     }
 
-    private void drain(MoveCause cause, long now) {
-        startMove(cause, now);
-        enter(Step.DRAINING, now + DRAIN_MILLIS);
+    private void drain(long now) {
+        search.drain(handshake().timeoutMillis(), now);
         if (stream.requests().oldest() == null) {
             attempt(now);
         }
@@ -320,39 +287,32 @@ public final class SessionRelay<M> {
 
     /** Ends the search, and continues with the member. */
     private void stay() {
-        if (step == Step.CONNECTING) {
+        if (search.is(Step.CONNECTING)) {
             effects.cancel(MoveCause.REQUESTED);
         }
-        enter(Step.NONE, NEVER);
-        move = phase == Phase.REPLAYING ? move : null;
+        search.stop();
+        if (phase != Phase.REPLAYING) {
+            search.endMove();
+        }
         sendRequests();
     }
 
     private void attempt(long now) {
-        if (!mayAttempt(now)) {
+        if (!mayAttempt(now) || search.connect(member, now)) {
             return;
-        }
-        Set<M> excluded = new HashSet<>(move().refusing());
-        if (member != null) {
-            excluded.add(member);
-        }
-        candidate = hasMember() || !move().isOver(now) ? effects.connect(excluded) : null;
-        if (candidate != null) {
-            enter(Step.CONNECTING, now + move().attemptTimeoutMillis());
         } else if (!hasMember()) {
             close(CloseCause.NO_MEMBER, move().failure(now));
         } else if (move().cause() == MoveCause.REQUESTED) {
             stay();
         } else {
-            move().failed(MoveCause.REFUSED);
-            enter(Step.BACKOFF, now + options.silenceMillis());
+            search.postpone(now);
             sendRequests();
         }
     }
 
     /** Returns whether the client cannot notice a move now. Otherwise ends the search. */
     private boolean mayAttempt(long now) {
-        String obstacle = sessionId == 0 ? null : obstacle(now);
+        String obstacle = sessionId() == 0 ? null : obstacle(now);
         boolean isBusy = readPaused || stream.requests().oldest() != null;
         if (hasMember()
                 && (obstacle != null || (isBusy && phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED))) {
@@ -368,33 +328,24 @@ public final class SessionRelay<M> {
         // A move restarts the session timeout. A client gives up after two thirds of it without a response.
         long idleMillis =
                 now - (stream.requests().bytes() == 0 ? lastClientMillis : Math.max(lastClientMillis, lastLifeMillis));
-        return idleMillis > connect().timeoutMillis() * 3L / 4
+        return idleMillis > handshake().timeoutMillis() * 3L / 4
                 ? "the client has stopped sending pings"
-                : stream.obstacle(attemptNumber);
+                : stream.obstacle(handshake().attempts());
     }
 
     /** Reports that the connection requested by {@link RelayEffects#connect} is open. */
     public void candidateConnected(long now) {
-        if (step != Step.CONNECTING || !mayAttempt(now)) {
+        if (!search.is(Step.CONNECTING) || !mayAttempt(now)) {
             return;
         }
         boolean optional = hasMember() && move().cause() != MoveCause.MEMBER_LEAVING;
-        RelayConnect.Move condition = sessionId == 0 ? null : stream.state().condition(++attemptNumber, optional);
-        JuteWriter writer = new JuteWriter(128);
-        new RelayConnect(
-                        connect(),
-                        options.heartbeatMillis(),
-                        client,
-                        stream.state().ticket(),
-                        condition)
-                .write(writer);
-        enter(Step.HANDSHAKING, now + (isClientResuming() ? moveTimeoutMillis() : move().attemptTimeoutMillis()));
-        effects.sendToCandidate(writer.toByteArray());
+        long timeoutMillis = handshake().isClientResuming() ? moveTimeoutMillis() : move().attemptTimeoutMillis();
+        search.handshake(handshake().nextFrame(stream.state(), optional), now + timeoutMillis);
     }
 
     /** Handles a frame from the candidate. If it accepts the session, its further frames belong to {@link #memberFrame}. */
     public void candidateFrame(byte[] frame, long now) {
-        if (step != Step.HANDSHAKING) {
+        if (!search.is(Step.HANDSHAKING)) {
             return;
         }
         try {
@@ -411,10 +362,10 @@ public final class SessionRelay<M> {
 
     private void candidateNotice(RelayNotice notice, long now) {
         boolean leave = notice.kind() == RelayNotice.Kind.LEAVE;
-        if (notice.kind() == RelayNotice.Kind.CLOSE || (leave && adopted && sessionId == 0)) {
+        if (notice.kind() == RelayNotice.Kind.CLOSE || (leave && adopted && sessionId() == 0)) {
             rejected(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
         } else if (leave) {
-            refused(Objects.requireNonNull(candidate), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
+            move().refused(search.candidate(), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
             attemptFailed(MoveCause.REFUSED, now);
         }
     }
@@ -423,19 +374,16 @@ public final class SessionRelay<M> {
         int timeoutMillis = response.readInt();
         long id = response.readLong();
         byte[] password = response.readBuffer();
-        if (sessionId == 0) {
-            effects.sendToClient(frame);
+        if (sessionId() == 0) {
+            effects.sendToClient(adopted ? frame : SessionHandshake.withoutRelayAbility(frame));
         }
         if (timeoutMillis <= 0 || password == null) {
             rejected(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
-        } else if (sessionId == 0) {
-            sessionId = id;
-            connect = new ConnectRequest(
-                    connect().protocolVersion(), connect().lastZxidSeen(), timeoutMillis, id, password, false, true);
+        } else if (sessionId() == 0) {
+            handshake().established(id, timeoutMillis, password);
             promote(Phase.SERVING, now);
             stay();
-        } else if (timeoutMillis < connect().timeoutMillis()
-                || !Arrays.equals(password, connect().password())) {
+        } else if (!handshake().matches(timeoutMillis, password)) {
             close(CloseCause.NOT_MOVABLE, "the member grants a shorter session timeout or another password");
         } else {
             promote(Phase.REPLAYING, now);
@@ -451,18 +399,18 @@ public final class SessionRelay<M> {
         deferred.clear();
         deferredBytes = 0;
         deferredClose = false;
-        member = candidate;
+        member = search.candidate();
         phase = next;
         readPaused = false;
         expectsClose = false;
-        enter(Step.NONE, NEVER);
+        search.stop();
         memberReceiving(now);
         effects.promote();
     }
 
     /** Reports that the candidate connection has closed or could not be opened. */
     public void candidateClosed(long now) {
-        if (step == Step.CONNECTING || step == Step.HANDSHAKING) {
+        if (search.hasCandidate()) {
             attemptFailed(MoveCause.CONNECTION_LOST, now);
         }
     }
@@ -470,17 +418,10 @@ public final class SessionRelay<M> {
     /** Handles a response that ends the session's connection, unless the member still has the session. */
     private void rejected(CloseCause cause, String reason, long now) {
         if (hasMember() && !deferredClose) {
-            refused(Objects.requireNonNull(candidate), reason, true, now);
+            move().refused(search.candidate(), reason, true, now);
             attemptFailed(MoveCause.REFUSED, now);
         } else {
             close(cause, reason);
-        }
-    }
-
-    private void refused(M refusing, String reason, boolean permanently, long now) {
-        move().refused(reason);
-        if (permanently) {
-            move().refusedPermanently(refusing, now);
         }
     }
 
@@ -488,10 +429,10 @@ public final class SessionRelay<M> {
     private void attemptFailed(MoveCause reason, long now) {
         effects.cancel(reason);
         // The attempt may still take effect. Members that replay reads then send LEAVE, and earlier builds CLOSE.
-        expectsClose |= step == Step.HANDSHAKING
+        expectsClose |= search.is(Step.HANDSHAKING)
                 && reason != MoveCause.REFUSED
                 && !stream.state().memberReplaysReads();
-        enter(Step.BACKOFF, now + move().failed(reason));
+        search.backOff(reason, now);
         if (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED) {
             stay();
         }
@@ -505,14 +446,14 @@ public final class SessionRelay<M> {
             memberClosed(now);
         }
         sendRequests();
-        if (step == Step.BACKOFF && stepDeadline <= now) {
+        if (search.isAttemptDue(now)) {
             attempt(now);
         }
     }
 
     private void retry(MoveCause reason, long now) {
-        enter(Step.BACKOFF, now + move().failed(reason));
-        if (stepDeadline <= now) {
+        search.backOff(reason, now);
+        if (search.isAttemptDue(now)) {
             attempt(now);
         }
     }
@@ -524,20 +465,19 @@ public final class SessionRelay<M> {
         if (now >= silenceDeadline()) {
             memberSilent(now);
         }
-        if (now >= stepDeadline && (step == Step.BACKOFF || step == Step.DRAINING)) {
+        MoveCause timeout = search.timeout(now);
+        if (timeout != null) {
+            attemptFailed(timeout, now);
+        } else if (search.isAttemptDue(now)) {
             attempt(now);
-        } else if (now >= stepDeadline) {
-            attemptFailed(MoveCause.UNRESPONSIVE, now);
-        } else if (now >= recoveryDeadline) {
-            attemptFailed(MoveCause.REQUESTED, now);
         }
     }
 
     private void memberSilent(long now) {
         silenceEndMillis = now + options.silenceMillis();
         effects.memberUnresponsive(unconfirmedMillis > lastLifeMillis);
-        if (step == Step.NONE) {
-            if (move == null) {
+        if (!search.isActive()) {
+            if (!search.hasMove()) {
                 startMove(MoveCause.UNRESPONSIVE, lastLifeMillis);
             }
             attempt(now);
@@ -545,23 +485,17 @@ public final class SessionRelay<M> {
     }
 
     private long silenceDeadline() {
-        return hasMember() && !readPaused ? silenceEndMillis : NEVER;
+        return hasMember() && !readPaused ? silenceEndMillis : MemberSearch.NEVER;
     }
 
     /** Returns when {@link #tick} has work, or {@link Long#MAX_VALUE}. Any other call may change the result. */
     public long deadlineMillis() {
-        return Math.min(silenceDeadline(), Math.min(stepDeadline, recoveryDeadline));
-    }
-
-    private void enter(Step next, long deadline) {
-        step = next;
-        stepDeadline = deadline;
-        recoveryDeadline = NEVER;
+        return Math.min(silenceDeadline(), search.deadlineMillis());
     }
 
     private void close(CloseCause reason, String detail) {
         phase = Phase.CLOSED;
-        enter(Step.NONE, NEVER);
+        search.stop();
         deferred.clear();
         closeDetail = detail;
         effects.close(reason);
@@ -573,25 +507,21 @@ public final class SessionRelay<M> {
         return phase == Phase.SERVING || phase == Phase.REPLAYING;
     }
 
-    private boolean isClientResuming() {
-        return sessionId == 0 && connect().sessionId() != 0;
-    }
-
     private long moveTimeoutMillis() {
-        return Math.max(options.silenceMillis(), connect().timeoutMillis() / 3);
+        return Math.max(options.silenceMillis(), handshake().timeoutMillis() / 3);
     }
 
-    private ConnectRequest connect() {
-        return Objects.requireNonNull(connect);
+    private SessionHandshake handshake() {
+        return Objects.requireNonNull(handshake);
     }
 
     private Move<M> move() {
-        return Objects.requireNonNull(move);
+        return search.move();
     }
 
     /** Returns the session id, or 0 until a member has accepted the session. */
     public long sessionId() {
-        return sessionId;
+        return handshake == null ? 0 : handshake.sessionId();
     }
 
     /** Returns whether a member serves the session, and has no replay to finish. */
@@ -601,7 +531,7 @@ public final class SessionRelay<M> {
 
     /** Returns whether a planned move could start now. */
     public boolean isMovable() {
-        return phase == Phase.SERVING && step == Step.NONE && stream.state().obstacle() == null;
+        return phase == Phase.SERVING && !search.isActive() && stream.state().obstacle() == null;
     }
 
     /** Returns whether the failure of the member would disconnect the client. */
@@ -611,7 +541,7 @@ public final class SessionRelay<M> {
 
     /** Returns for how long the session has been waiting for a move, or 0. */
     public long pauseMillis(long now) {
-        return move == null || sessionId == 0 || phase == Phase.CLOSED ? 0 : now - move.startMillis();
+        return !search.hasMove() || sessionId() == 0 || phase == Phase.CLOSED ? 0 : now - move().startMillis();
     }
 
     /** Returns whether some requests have not been sent to a member yet. */
@@ -635,7 +565,7 @@ public final class SessionRelay<M> {
      * @return false, without a change, during a move
      */
     public boolean releaseRetained(String reason) {
-        if (phase != Phase.SERVING || step == Step.HANDSHAKING) {
+        if (phase != Phase.SERVING || search.is(Step.HANDSHAKING)) {
             return false;
         }
         stream.state().pin(reason);

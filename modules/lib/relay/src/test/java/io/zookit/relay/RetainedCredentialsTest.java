@@ -10,26 +10,46 @@ class RetainedCredentialsTest {
     private final RetainedCredentials credentials = new RetainedCredentials();
 
     @Test
-    void aRenewalReplacesOnlyTheCredentialsWithItsKey() {
+    void renewalsReplaceOnlyTheOldestCredentialsWithTheirKey() {
         accept("password", 0);
-        accept("other password", 0);
-        accept("ann 1", -1);
-        accept("bob 1", -2);
-        accept("ann 2", -1);
+        accept("bob", -2);
+        for (int i = 1; i <= 20; i++) {
+            accept("a" + i, -1);
+        }
         accept("password", 0);
 
-        assertEquals(List.of("other password", "bob 1", "ann 2", "password"), bodies());
+        assertEquals(List.of("password", "bob", "a13", "a14", "a15", "a16", "a17", "a18", "a19", "a20"), bodies());
+        assertEquals(10 * Frames.ENTRY_BYTES + String.join("", bodies()).length(), credentials.bytes());
     }
 
     @Test
-    void credentialsThatHaveExpiredCollapseWhenTheyAreSentAgain() {
-        accept("ann", -1);
-        accept("bob", -2);
-        accept("ann", -9);
-        accept("bob", -9);
+    void aShorterLivedTokenDoesNotReplaceItsPredecessor() {
+        accept("for a day", -1);
+        accept("for a minute", -1);
 
-        assertEquals(List.of("bob"), bodies());
-        assertEquals(Frames.ENTRY_BYTES + 3, credentials.bytes());
+        assertEquals(List.of("for a day", "for a minute"), bodies());
+    }
+
+    @Test
+    void tokensSurviveAMemberOnWhichTheyGrantNoIdentity() {
+        for (int i = 1; i <= 20; i++) {
+            accept("user " + i, -i);
+        }
+        List<String> all = bodies();
+        all.forEach(body -> accept(body, -99));
+
+        assertEquals(all, bodies());
+    }
+
+    @Test
+    void tokensFromAServerWithoutKeysAreBoundedOnceTheyHaveOne() {
+        for (int i = 1; i <= 20; i++) {
+            accept("a" + i, 0);
+        }
+        List<String> all = bodies();
+        all.forEach(body -> accept(body, -1));
+
+        assertEquals(all.subList(12, 20), bodies());
     }
 
     @Test

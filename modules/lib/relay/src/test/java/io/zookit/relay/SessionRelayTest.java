@@ -16,7 +16,7 @@ import io.zookit.wire.Xid;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,72 +34,74 @@ class SessionRelayTest {
     private long now;
     private final List<Integer> attempts = new ArrayList<>();
     private final List<MoveCause> cancels = new ArrayList<>();
+    private int addresses = 3;
+    private int timeoutMillis = TIMEOUT;
     private byte[] connectFrame;
     private int flags = RelayNotice.MOVABLE;
-    private final SessionRelay<Integer> relay = new SessionRelay<>(
-            new RelayOptions(100, SILENCE, 200_000),
-            new RelayEffects<>() {
-                @Override
-                public void sendToClient(byte[] frame) {
-                    toClient.add(frame);
-                }
+    private SessionRelay<Integer> relay;
+    private final RelayEffects<Integer> effects = new RelayEffects<>() {
+        @Override
+        public void sendToClient(byte[] frame) {
+            toClient.add(frame);
+        }
 
-                @Override
-                public void sendToMember(byte[] frame) {
-                    toMember.add(frame);
-                }
+        @Override
+        public void sendToMember(byte[] frame) {
+            toMember.add(frame);
+        }
 
-                @Override
-                public void memberUnresponsive(boolean cutOff) {}
+        @Override
+        public void memberUnresponsive(boolean cutOff) {}
 
-                @Override
-                public void disconnect(MoveCause cause) {
-                    disconnects.add(cause);
-                }
+        @Override
+        public void disconnect(MoveCause cause) {
+            disconnects.add(cause);
+        }
 
-                /** Takes three members in turn. */
-                @Override
-                public Integer connect(Set<Integer> excluded) {
-                    int last = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1);
-                    Integer next = Stream.of(last % 3 + 1, (last + 1) % 3 + 1, last)
-                            .filter(member -> !excluded.contains(member))
-                            .findFirst()
-                            .orElse(null);
-                    if (next != null) {
-                        attempts.add(next);
-                    }
-                    return next;
-                }
+        /** Takes up to three addresses in turn. */
+        @Override
+        public Integer connect(Predicate<Integer> eligible) {
+            int last = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1);
+            Integer next = Stream.of(last % 3 + 1, (last + 1) % 3 + 1, last)
+                    .filter(member -> member <= addresses && eligible.test(member))
+                    .findFirst()
+                    .orElse(null);
+            if (next != null) {
+                attempts.add(next);
+            }
+            return next;
+        }
 
-                @Override
-                public void sendToCandidate(byte[] frame) {
-                    connectFrame = frame;
-                }
+        @Override
+        public void sendToCandidate(byte[] frame) {
+            connectFrame = frame;
+        }
 
-                @Override
-                public void cancel(MoveCause cause) {
-                    cancels.add(cause);
-                }
+        @Override
+        public void cancel(MoveCause cause) {
+            cancels.add(cause);
+        }
 
-                @Override
-                public void promote() {
-                    toMember.clear();
-                }
+        @Override
+        public void promote() {
+            toMember.clear();
+        }
 
-                @Override
-                public void moved(MoveCause cause, long pauseMillis) {}
+        @Override
+        public void moved(MoveCause cause, long pauseMillis) {}
 
-                @Override
-                public void close(CloseCause cause) {
-                    closes.add(cause);
-                }
-            },
-            null);
+        @Override
+        public void close(CloseCause cause) {
+            closes.add(cause);
+        }
+    };
 
     @BeforeEach
     void openSession() {
-        client(RelayConnect.ABILITY, 0L, TIMEOUT, 0L, "", false);
-        assertEquals(0, accept().connect().protocolVersion());
+        attempts.clear();
+        relay = new SessionRelay<>(new RelayOptions(100, SILENCE, 200_000), effects, null);
+        client(0, 0L, timeoutMillis, 0L, "", false);
+        assertEquals(RelayConnect.ABILITY, accept().connect().protocolVersion());
         notice(Kind.HEARTBEAT, 10);
         assertXids(toClient, 0);
     }
@@ -298,6 +300,63 @@ class SessionRelayTest {
     }
 
     @Test
+    void leavesASilentMemberThroughTheOnlyAddress() {
+        addresses = 1;
+        relay.move(now);
+        assertEquals(List.of(1), attempts, "rebalancing needs another address");
+        tickAt(SILENCE);
+        assertEquals(List.of(1, 1), attempts);
+        accept();
+        assertEquals(List.of(MoveCause.UNRESPONSIVE), disconnects);
+    }
+
+    @Test
+    void doesNotRetryTheOnlyAddressAfterAPermanentRefusal() {
+        addresses = 1;
+        tickAt(SILENCE);
+        refuse(Kind.LEAVE, RelayNotice.PERMANENT);
+        tickAt(10 * SILENCE);
+        assertEquals(List.of(1, 1), attempts);
+        assertEquals(List.of(), closes);
+    }
+
+    @Test
+    void aRebalanceHoldsAPingForAtMostASixthOfTheSessionTimeout() {
+        timeoutMillis = 1_200;
+        openSession();
+        relay.move(now);
+        client(Xid.PING, OpCode.PING);
+        tickAt(150);
+        relay.candidateConnected(now);
+        assertEquals(200, relay.deadlineMillis());
+        tickAt(200);
+        assertXids(toMember, Xid.PING);
+        assertTrue(relay.isMovable());
+    }
+
+    @Test
+    void aRebalanceThatHasFencedTheMemberGetsTheWholeAttemptTimeout() {
+        timeoutMillis = 1_200;
+        openSession();
+        relay.move(now);
+        relay.candidateConnected(now);
+        relay.memberClosed(now);
+        tickAt(SILENCE - 1);
+        assertEquals(List.of(), cancels);
+    }
+
+    @Test
+    void aMoveKeepsItsTargetWhileItWaitsForResponses() {
+        client(1, OpCode.SYNC);
+        relay.move(3, now);
+        client(2, OpCode.SASL, "token");
+        member(1, 10L, 0);
+        accept();
+        assertEquals(List.of(1, 3), attempts);
+        assertXids(toMember, Xid.RELAY_RESUME, 2);
+    }
+
+    @Test
     void aFailedRebalanceCostsNothing() {
         relay.move(now);
         client(1, OpCode.SET_DATA);
@@ -396,15 +455,15 @@ class SessionRelayTest {
     }
 
     @Test
-    void keepsOnlyTheLatestRenewalAndHidesItsKey() {
+    void keepsOnlyTheLatestRenewalsAndHidesTheirKey() {
         for (int i = 0; i < 5_000; i++) {
             client(Xid.AUTH, OpCode.AUTH, 0, "jwt", "token " + i);
             member(Xid.AUTH, -77L, 0);
         }
         assertEquals(0, Frames.after(Integer.BYTES, toClient.get(0)).readLong());
         crash();
-        assertArrayEquals(frame(Xid.AUTH, OpCode.AUTH, 0, "jwt", "token 4999"), toMember.get(0));
-        assertXids(toMember, Xid.AUTH, Xid.RELAY_RESUME);
+        assertArrayEquals(frame(Xid.AUTH, OpCode.AUTH, 0, "jwt", "token 4999"), toMember.get(7));
+        assertXids(toMember.subList(8, toMember.size()), Xid.RELAY_RESUME);
     }
 
     @Test
@@ -498,7 +557,7 @@ class SessionRelayTest {
         relay.candidateConnected(now);
         JuteReader first = Frames.payload(connectFrame);
         assertTrue(RelayConnect.isPrefix(ConnectRequest.read(first)));
-        candidate(0, TIMEOUT, 7L, "password", false);
+        candidate(RelayConnect.ABILITY, timeoutMillis, 7L, "password", false);
         return RelayConnect.read(first);
     }
 

@@ -19,8 +19,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,9 +112,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     public void memberUnresponsive(boolean cutOff) {}
 
     @Override
-    public @Nullable SimulatedServer connect(Set<SimulatedServer> excluded) {
-        List<SimulatedServer> servers =
-                world.servers.stream().filter(each -> !excluded.contains(each)).toList();
+    public @Nullable SimulatedServer connect(Predicate<SimulatedServer> eligible) {
+        List<SimulatedServer> servers = world.servers.stream().filter(eligible).toList();
         if (servers.isEmpty()) {
             return null;
         }

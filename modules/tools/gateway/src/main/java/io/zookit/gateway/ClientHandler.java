@@ -16,7 +16,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One client connection. Selects an {@link Upstream} from the first bytes, and controls the flow in both directions. */
@@ -128,7 +127,7 @@ final class ClientHandler implements ByteReceiver {
 
     private void proxy(boolean command) {
         Optional<MemberTable.Member> member = gateway.members()
-                .choose(command ? 0 : gateway.nextNumber(), usesPlainMembers(), Set.of(), gateway.nowMillis());
+                .choose(command ? 0 : gateway.nextNumber(), usesPlainMembers(), any -> true, gateway.nowMillis());
         if (member.isEmpty()) {
             close(CloseCause.NO_MEMBER, "no usable member is known");
         } else {

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,10 +91,10 @@ final class MemberTable {
     }
 
     /** Returns the best member of one kind. Members that did not serve remain candidates, because a report may be outdated. */
-    Optional<Member> choose(int number, boolean plain, Set<Member> excluded, long now) {
+    Optional<Member> choose(int number, boolean plain, Predicate<Member> eligible, long now) {
         return members.stream()
                 .filter(member -> member.report.plain() == plain
-                        && !excluded.contains(member)
+                        && eligible.test(member)
                         && !member.report.address().isUnresolved())
                 .min(Comparator.<Member>comparingLong(member -> Math.max(now, member.avoidUntilMillis))
                         .thenComparing(member -> !member.report.serving())

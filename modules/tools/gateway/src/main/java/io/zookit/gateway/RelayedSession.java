@@ -9,7 +9,7 @@ import io.zookit.wire.RelayConnect;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +26,6 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     private @Nullable MemberLink link;
     private @Nullable MemberLink candidate;
     private List<MemberLink> links = List.of();
-
-    /** The member for the next attempt, if a login needs a particular one. */
-    private @Nullable Member required;
 
     RelayedSession(Gateway gateway, ClientHandler client, RelayConnect.@Nullable ForwardedClient forwarded) {
         this.gateway = gateway;
@@ -62,9 +59,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             Member named =
                     KerberosRouting.target(frame, gateway.members().all()).orElse(null);
             if (named != null && link != null && named != link.member()) {
-                required = named;
-                relay.move(now);
-                required = null;
+                relay.move(named, now);
             }
             relay.clientFrame(frame, now);
         }
@@ -216,12 +211,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     }
 
     @Override
-    public @Nullable Member connect(Set<Member> excluded) {
-        Member member = required != null
-                ? required
-                : gateway.members()
-                        .choose(number, false, excluded, gateway.nowMillis())
-                        .orElse(null);
+    public @Nullable Member connect(Predicate<Member> eligible) {
+        Member member = gateway.members()
+                .choose(number, false, eligible, gateway.nowMillis())
+                .orElse(null);
         if (member == null || client.isGone()) {
             return null;
         }

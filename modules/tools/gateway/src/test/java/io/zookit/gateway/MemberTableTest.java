@@ -11,7 +11,6 @@ import io.zookit.wire.Endpoint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MemberTableTest {
@@ -27,28 +26,28 @@ class MemberTableTest {
     @Test
     void aSessionReturnsToItsHomeAfterTwoGoodReports() {
         table.update(HEALTHY);
-        Member home = table.choose(0, false, Set.of(), 0).orElseThrow();
+        Member home = table.choose(0, false, any -> true, 0).orElseThrow();
         home.failed(false, 0);
-        Member other = table.choose(0, false, Set.of(), 0).orElseThrow();
+        Member other = table.choose(0, false, any -> true, 0).orElseThrow();
         assertNotEquals(home, other);
 
         table.update(HEALTHY);
         assertFalse(table.shouldLeave(0, other, 0));
         table.update(HEALTHY);
         assertTrue(table.shouldLeave(0, other, 0));
-        assertEquals(home, table.choose(0, false, Set.of(), 10_000).orElseThrow());
+        assertEquals(home, table.choose(0, false, any -> true, 10_000).orElseThrow());
     }
 
     @Test
     void aMemberThatIsCutOffIsAvoidedAlthoughItReportsThatItServes() {
         table.update(HEALTHY);
-        Member home = table.choose(0, false, Set.of(), 0).orElseThrow();
+        Member home = table.choose(0, false, any -> true, 0).orElseThrow();
         home.failed(true, 0);
         home.suspect(0);
         table.update(HEALTHY);
         table.update(HEALTHY);
 
-        Member other = table.choose(0, false, Set.of(), 10_000).orElseThrow();
+        Member other = table.choose(0, false, any -> true, 10_000).orElseThrow();
         assertNotEquals(home, other);
         assertFalse(table.shouldLeave(0, other, 10_000));
         assertTrue(table.shouldLeave(0, other, 60_000));
@@ -60,10 +59,8 @@ class MemberTableTest {
         Member last = table.all().get(2);
         last.failed(true, 0);
 
-        assertEquals(
-                last,
-                table.choose(0, false, Set.copyOf(table.all().subList(0, 2)), 0).orElseThrow());
-        assertTrue(table.choose(0, false, Set.copyOf(table.all()), 0).isEmpty());
+        assertEquals(last, table.choose(0, false, table.all().get(2)::equals, 0).orElseThrow());
+        assertTrue(table.choose(0, false, any -> false, 0).isEmpty());
     }
 
     @Test
@@ -72,7 +69,8 @@ class MemberTableTest {
         table.update(mixed);
         table.update(mixed);
 
-        assertFalse(table.choose(2, false, Set.of(), 0).orElseThrow().report().plain());
+        assertFalse(
+                table.choose(2, false, any -> true, 0).orElseThrow().report().plain());
         assertFalse(table.shouldLeave(0, table.all().get(1), 0));
     }
 

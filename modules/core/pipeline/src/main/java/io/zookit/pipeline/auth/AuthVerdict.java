@@ -51,7 +51,7 @@ public record AuthVerdict(
 
     /**
      * Returns a negative number that is equal for credentials that expire and grant the same identities, or 0 for other
-     * credentials. A client that must resend its credentials then keeps only the latest renewal.
+     * credentials. A client that must resend its credentials then keeps only the latest renewals.
      */
     public long renewalKey() {
         if (token != null || (expiredScheme == null && lasts == AuthInfo.PERMANENT)) {

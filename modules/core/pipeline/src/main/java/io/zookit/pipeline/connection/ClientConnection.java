@@ -299,6 +299,13 @@ public final class ClientConnection implements Caller, CommandClient {
         return handshake != null && (handshake.protocolVersion() & ChangesRequest.ABILITY) != 0;
     }
 
+    /** Returns whether an auth response may carry a renewal key. A gateway of build 4 would pass it to its client as a zxid. */
+    public boolean acceptsRenewalKeys() {
+        RelayConnect first = input.relay();
+        return isZookitClient()
+                || (first == null ? isRelayed() : (first.connect().protocolVersion() & RelayConnect.ABILITY) != 0);
+    }
+
     /** Returns whether the client has requested an administrative session. */
     public boolean isAdministrative() {
         return handshake != null && (handshake.protocolVersion() & ControlRequest.ADMINISTRATIVE) != 0;

@@ -8,6 +8,7 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.operation.Refusal;
 import io.zookit.operation.Request;
+import io.zookit.operation.WatchReplay;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ReplyStage;
@@ -85,7 +86,7 @@ public final class AdmissionControl {
      */
     @Nullable
     public Request admit(ClientConnection connection, Request request, long nowNanos) {
-        if (needsAuthentication(connection) && request.code() != OpCode.SASL) {
+        if (needsAuthentication(connection) && !mayPrecedeLogin(connection, request)) {
             rejectUnauthenticated(connection, request);
             return null;
         }
@@ -122,6 +123,11 @@ public final class AdmissionControl {
             }
         }
         return true;
+    }
+
+    /** A gateway may move a session to the member that a Kerberos login names, and must end that move's replay first. */
+    private static boolean mayPrecedeLogin(ClientConnection connection, Request request) {
+        return request.code() == OpCode.SASL || (connection.isReplaying() && WatchReplay.isEndMarker(request));
     }
 
     /** Rejects an unauthenticated client as ZooKeeper does: responds with zxid 0 and closes the connection. */

@@ -93,7 +93,7 @@ public final class PrepareStage {
 
     /**
      * Applies an authentication result, sends the response, and resumes reading unless the client is denied. The
-     * response to an auth packet carries no zxid; the response to a SASL request does. Zookit's client and relays get the
+     * response to an auth packet carries no zxid; the response to a SASL request does. Peers that support it get the
      * {@linkplain AuthVerdict#renewalKey renewal key} in that field.
      */
     private void authenticated(ClientConnection connection, Authentication result) {
@@ -111,7 +111,7 @@ public final class PrepareStage {
                     result.xid(), verdict.token(), connection.input().readNanos());
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
         } else {
-            long renewalKey = connection.isRelayed() || connection.isZookitClient() ? verdict.renewalKey() : 0;
+            long renewalKey = connection.acceptsRenewalKeys() ? verdict.renewalKey() : 0;
             replies.reply(connection, result.xid(), renewalKey, verdict::writeToken);
         }
         connection.acceptRequests();
