@@ -4,11 +4,14 @@ import static io.zookit.assembly.SaslClientsIT.REALM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -75,6 +78,35 @@ class GatewayKerberosIT {
         Client client = Client.begin(servers, settings);
         client.await(expected);
         return client;
+    }
+
+    @Test
+    void aLoginWithAHostsPrincipalReachesThatMemberAlthoughAuthenticationIsRequired() throws Exception {
+        try (Kerberos kerberos = new Kerberos(REALM, directory.resolve("kdc"));
+                Logins logins = new Logins();
+                Ensemble ensemble =
+                        Ensemble.ofOurs(directory, 3).with("enforce.auth.enabled=true", "enforce.auth.schemes=sasl")) {
+            Path realms = kerberos.configuration(directory.resolve("krb5.conf"));
+            System.setProperty("java.security.krb5.conf", realms.toString());
+            start(ensemble, kerberos, realms);
+            AppConfigurationEntry alice = kerberos.login("alice");
+            String servers = ensemble.members().stream()
+                    .map(member -> host(member) + ":" + member.clientPort())
+                    .collect(Collectors.joining(","));
+            Map<String, String> environment =
+                    Map.of("GATEWAY_JVMFLAGS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
+            // The leader is never behind the session's cursor.
+            String principal = "zookeeper/" + host(ensemble.awaitLeader());
+            try (GatewayProcess gateway = new GatewayProcess(
+                    directory, environment, servers, List.of(), "--no-discovery", "--silence-millis=10000")) {
+                for (int i = 0; i < 3; i++) {
+                    logIn(gateway.connectString(), logins, alice, principal, KeeperState.SaslAuthenticated)
+                            .close();
+                }
+                assertTrue(gateway.metric("moves_total") > 0, gateway.process()::text);
+                assertEquals(0, gateway.metric("disconnects_total"), gateway.process()::text);
+            }
+        }
     }
 
     @Test

@@ -46,6 +46,26 @@ class GatewayOutagesIT {
     }
 
     @Test
+    void aSessionBehindALoadBalancerLeavesAFrozenMember() throws Exception {
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
+                .with("maxSessionTimeout=" + TIMEOUT_MILLIS)
+                .startAll()) {
+            Member follower = ensemble.awaitFollower();
+            try (Link balancer = Link.to(follower.clientPort());
+                    GatewayProcess gateway =
+                            new GatewayProcess(directory, balancer.connectString(), List.of(), "--no-discovery");
+                    Client client = lockHolder(gateway, "/lock")) {
+                balancer.redirect(ensemble.awaitLeader().clientPort());
+                follower.pause();
+                assertHolds(client, "/lock");
+                follower.resume();
+
+                assertEquals(List.of(), client.arrivedSessionEvents());
+            }
+        }
+    }
+
+    @Test
     void oldAndNewGatewaysKeepTheirSessionsInARollingUpgrade() throws Exception {
         Distribution previous = Release.previous().distribution();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
