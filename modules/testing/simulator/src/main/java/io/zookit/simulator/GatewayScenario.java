@@ -4,6 +4,7 @@ import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.Connection;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Connects clients through a {@link SimulatedGateway} in a range of seeds, and checks that no gateway takes a session back (invariant I33). */
 final class GatewayScenario {
@@ -27,15 +28,29 @@ final class GatewayScenario {
         return options.seed() % 8 == 7;
     }
 
+    /** Returns whether the gateways of a run have one address during the random faults, which leads to any member. */
+    static boolean hasLoadBalancer(SimulationOptions options) {
+        return options.seed() >= TwinScenario.FIRST_SEED && options.seed() % 5 == 0;
+    }
+
     /** Opens a client's connection: to its gateway if the run has gateways, and otherwise to the given server. */
     Connection<ClientFrame> connect(
             World world, int machine, int client, SimulatedServer server, ServerProcess process) {
-        if (isPartOf(world.options)) {
-            Connection<ClientFrame> local = world.network.connect(machine, machine);
-            local.setAcceptorEndpoint(new SimulatedGateway(
-                    world, world.chance.named("gateway " + connections++), machine, client, local));
-            return local;
-        }
+        return isPartOf(world.options)
+                ? connectToGateway(world, machine, client, null)
+                : connectDirectly(world, machine, client, server, process);
+    }
+
+    /** @param first the member that the gateway tries first, or {@code null} for a random one */
+    Connection<ClientFrame> connectToGateway(World world, int machine, int client, @Nullable SimulatedServer first) {
+        Connection<ClientFrame> local = world.network.connect(machine, machine);
+        local.setAcceptorEndpoint(new SimulatedGateway(
+                world, world.chance.named("gateway " + connections++), machine, client, local, first));
+        return local;
+    }
+
+    static Connection<ClientFrame> connectDirectly(
+            World world, int machine, int client, SimulatedServer server, ServerProcess process) {
         Connection<ClientFrame> direct = world.network.connect(machine, server.machine());
         process.enter(() -> process.replica().accept(client, direct));
         return direct;

@@ -43,6 +43,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private final ClientCodec codec = new ClientCodec();
     private final SessionRelay<SimulatedServer> relay;
     private final long openedMicros;
+
+    /** Whether the only address is that of a load balancer. The relay knows it as the first server. */
+    private final boolean balanced;
+
+    private @Nullable SimulatedServer first;
     private long acceptedMicros = Long.MAX_VALUE;
     private long nextTickMillis = Long.MAX_VALUE;
     private @Nullable MemberLink member;
@@ -50,12 +55,20 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private boolean closesSession;
     private boolean closed;
 
-    SimulatedGateway(World world, RandomStream chance, int machine, int number, Connection<ClientFrame> client) {
+    SimulatedGateway(
+            World world,
+            RandomStream chance,
+            int machine,
+            int number,
+            Connection<ClientFrame> client,
+            @Nullable SimulatedServer first) {
         this.world = world;
         this.chance = chance;
         this.machine = machine;
         this.number = number;
         this.client = client;
+        this.first = first;
+        balanced = GatewayScenario.hasLoadBalancer(world.options) && !world.healed;
         InetSocketAddress address = Access.address(number);
         relay = new SessionRelay<>(
                 OPTIONS,
@@ -113,11 +126,16 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     @Override
     public @Nullable SimulatedServer connect(Predicate<SimulatedServer> eligible) {
-        List<SimulatedServer> servers = world.servers.stream().filter(eligible).toList();
+        List<SimulatedServer> servers = world.servers.stream()
+                .limit(balanced ? 1 : Long.MAX_VALUE)
+                .filter(eligible)
+                .toList();
         if (servers.isEmpty()) {
             return null;
         }
-        SimulatedServer server = chance.of(servers);
+        SimulatedServer address = first != null ? first : chance.of(servers);
+        first = null;
+        SimulatedServer server = balanced ? chance.of(world.servers) : address;
         boolean untrusted = GatewayScenario.hasUntrustedGateway(world.options)
                 && !world.healed
                 && chance.percent(UNTRUSTED_PERCENT);
@@ -137,7 +155,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                 scheduleTick();
             }
         });
-        return server;
+        return address;
     }
 
     @Override

@@ -241,7 +241,11 @@ public final class Simulation {
             world.network.latency(Availability.LATENCY);
             runFor(Nemesis.APART_MICROS_MAX);
             heal();
-            availability.injectFault(members());
+            if (TwinScenario.isPartOf(options)) {
+                new TwinScenario(world, this::runUntil).compare(members());
+            } else {
+                availability.injectFault(members());
+            }
             heal();
         }
     }

@@ -12,19 +12,24 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class GatewaySimulationTest {
     private static final int STEPS = 8_000;
+    private static final int TWIN_STEPS = 1_000;
     private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");
     private static final int SEEDS = SOAK ? 600 : 20;
+
+    @Test
+    void aGatewayClientKeepsWhatItsDirectTwinKeeps() {
+        Map<String, Long> counts = run(TwinScenario.FIRST_SEED, TWIN_STEPS);
+        for (TwinScenario.Outage outage : TwinScenario.Outage.values()) {
+            assertTrue(counts.containsKey("twins " + outage), () -> outage + " did not happen: " + counts);
+        }
+        assertTrue(counts.containsKey("twins differ"), "no gateway has hidden an outage");
+    }
 
     @Test
     void movesKeepAllGuaranteesUnderFaults() {
         long first =
                 GatewayScenario.FIRST_SEED + (SOAK ? System.currentTimeMillis() % (GatewayScenario.SEEDS - SEEDS) : 0);
-        Map<String, Long> counts = new TreeMap<>();
-        for (long seed = first; seed < first + SEEDS; seed++) {
-            Simulation.run(SimulationOptions.of(seed, STEPS))
-                    .counts()
-                    .forEach((event, count) -> counts.merge(event, count, Long::sum));
-        }
+        Map<String, Long> counts = run(first, STEPS);
         // In this run, a gateway tries a member that lacks the Keeper plugin.
         Simulation.run(SimulationOptions.of(400_000_108, STEPS));
         for (String event : List.of(
@@ -36,5 +41,15 @@ class GatewaySimulationTest {
                 "replays response")) {
             assertTrue(counts.getOrDefault("gateway " + event, 0L) >= SEEDS, () -> event + " is too rare: " + counts);
         }
+    }
+
+    private static Map<String, Long> run(long firstSeed, int steps) {
+        Map<String, Long> counts = new TreeMap<>();
+        for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
+            Simulation.run(SimulationOptions.of(seed, steps))
+                    .counts()
+                    .forEach((event, count) -> counts.merge(event, count, Long::sum));
+        }
+        return counts;
     }
 }

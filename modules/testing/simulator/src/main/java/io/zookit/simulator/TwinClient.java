@@ -1,0 +1,189 @@
+package io.zookit.simulator;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.simulator.world.Connection;
+import io.zookit.simulator.world.Endpoint;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A client of {@link TwinScenario}. Like ZooKeeper's client, it leaves a silent connection and tries the members in turn. */
+final class TwinClient {
+    static final int TIMEOUT_MILLIS = 6_000;
+
+    private static final long TIMEOUT_MICROS = 1_000L * TIMEOUT_MILLIS;
+    private static final long TICK_MICROS = 100_000;
+    private static final int CLIENT = 81;
+
+    /** What a client does besides pings. Each batch has a watched read before each write. */
+    enum Load {
+        IDLE(0, 0, 0),
+        BULK_WRITES(4, 1, 0),
+        LARGE_VALUES(1, 2_000, 0),
+        MANY_WATCHES(1, 1, 200);
+
+        private final int writes;
+        private final int valueBytes;
+        private final int watches;
+
+        Load(int writes, int valueBytes, int watches) {
+            this.writes = writes;
+            this.valueBytes = valueBytes;
+            this.watches = watches;
+        }
+    }
+
+    private final World world;
+    private final int machine;
+    private final List<SimulatedServer> members;
+    private final Load load;
+    private final boolean viaGateway;
+    private int nextMember;
+    private @Nullable Line line;
+    private long sessionId;
+    private long lastZxid;
+    private int lastXid;
+    private long servedMicros;
+    private boolean lostConnection;
+    private boolean lostSession;
+    private boolean stopped;
+
+    /** Creates a client that starts to connect to the member with the index {@code first}. */
+    TwinClient(World world, int machine, List<SimulatedServer> members, int first, Load load, boolean viaGateway) {
+        this.world = world;
+        this.machine = machine;
+        this.members = members;
+        this.nextMember = first;
+        this.load = load;
+        this.viaGateway = viaGateway;
+        world.again(() -> TICK_MICROS, () -> stopped || lostSession, this::tick);
+    }
+
+    private final class Line implements Endpoint<ClientFrame> {
+        private final Connection<ClientFrame> connection;
+        private long receivedMicros = world.agenda.nowMicros();
+        private long sentMicros;
+        private boolean connected;
+        private int pending;
+
+        Line(Connection<ClientFrame> connection) {
+            this.connection = connection;
+        }
+
+        void send(ClientFrame frame) {
+            sentMicros = world.agenda.nowMicros();
+            connection.send(true, frame);
+        }
+
+        void request(ClientOperation operation) {
+            pending++;
+            send(new ClientFrame.Request(++lastXid, operation));
+        }
+
+        @Override
+        public void received(ClientFrame frame) {
+            receivedMicros = world.agenda.nowMicros();
+            if (frame instanceof ClientFrame.Connected response) {
+                connected(this, response.sessionId());
+            } else if (frame instanceof ClientFrame.Reply reply) {
+                pending--;
+                lastZxid = Math.max(lastZxid, reply.zxid());
+                servedMicros = reply.error() == ErrorCode.OK ? receivedMicros : servedMicros;
+            } else if (frame instanceof ClientFrame.Ping) {
+                servedMicros = receivedMicros;
+            }
+        }
+
+        @Override
+        public void closed() {
+            world.trace(CLIENT, "twin disconnected", viaGateway ? 1 : 0, sessionId);
+            lostConnection |= connected;
+            line = null;
+        }
+    }
+
+    private void tick() {
+        Line current = line;
+        long now = world.agenda.nowMicros();
+        if (current == null) {
+            dial(members.get(nextMember++ % members.size()));
+        } else if (now - current.receivedMicros
+                > (current.connected ? TIMEOUT_MICROS * 2 / 3 : connectTimeoutMicros())) {
+            current.connection.close(true);
+            current.closed();
+        } else if (current.connected && current.pending == 0 && load.writes > 0) {
+            for (int i = 0; i < load.writes; i++) {
+                current.request(new ClientOperation.Read("/", true));
+                current.request(new ClientOperation.SetData("/", "x".repeat(load.valueBytes), -1));
+            }
+        } else if (current.connected && now - current.sentMicros >= TIMEOUT_MICROS / 3) {
+            current.send(new ClientFrame.Ping());
+        }
+    }
+
+    /** Divides the session timeout among the addresses in the connect string. */
+    private long connectTimeoutMicros() {
+        return TIMEOUT_MICROS / (viaGateway ? 1 : members.size());
+    }
+
+    private void dial(SimulatedServer server) {
+        ServerProcess process = server.process();
+        if (viaGateway) {
+            open(world.gateways.connectToGateway(world, machine, CLIENT, server));
+        } else if (process != null) {
+            open(GatewayScenario.connectDirectly(world, machine, CLIENT, server, process));
+        }
+    }
+
+    private void open(Connection<ClientFrame> connection) {
+        Line opened = new Line(connection);
+        line = opened;
+        connection.setDialerEndpoint(opened);
+        opened.send(new ClientFrame.Connect(sessionId, lastZxid, TIMEOUT_MILLIS));
+    }
+
+    private void connected(Line current, long id) {
+        world.trace(CLIENT, "twin session", viaGateway ? 1 : 0, id);
+        lostSession = id == 0;
+        if (lostSession) {
+            return;
+        }
+        current.connected = true;
+        current.send(new ClientFrame.Rewatch(
+                lastZxid,
+                List.of(),
+                IntStream.range(0, load.watches).mapToObj(i -> "/absent-" + i).toList()));
+        if (sessionId == 0) {
+            // An ephemeral znode upgrades a local session.
+            current.request(new ClientOperation.Create("/twin-", "", true, true));
+        }
+        sessionId = id;
+    }
+
+    /** Disconnects permanently without closing the session. */
+    void stop() {
+        stopped = true;
+        if (line != null) {
+            line.connection.close(true);
+        }
+    }
+
+    /** Returns whether the client has had a successful response since the given time, or has lost its session. */
+    boolean isSettledSince(long micros) {
+        return lostSession || servedMicros > micros;
+    }
+
+    boolean hasLostConnection() {
+        return lostConnection;
+    }
+
+    boolean hasLostSession() {
+        return lostSession;
+    }
+
+    @Override
+    public String toString() {
+        return "the " + (viaGateway ? "gateway" : "direct") + " client with session 0x" + Long.toHexString(sessionId)
+                + " and the load " + load;
+    }
+}
