@@ -93,8 +93,10 @@ class GatewayKerberosIT {
             String servers = ensemble.members().stream()
                     .map(member -> host(member) + ":" + member.clientPort())
                     .collect(Collectors.joining(","));
-            Map<String, String> environment =
-                    Map.of("GATEWAY_JVMFLAGS", "-Djdk.net.hosts.file=" + directory.resolve("hosts"));
+            // Only the quorum ports are at separate addresses.
+            Path hosts = Files.writeString(
+                    directory.resolve("gateway-hosts"), "127.0.0.1 zk1.example.org zk2.example.org zk3.example.org\n");
+            Map<String, String> environment = Map.of("GATEWAY_JVMFLAGS", "-Djdk.net.hosts.file=" + hosts);
             // The leader is never behind the session's cursor.
             String principal = "zookeeper/" + host(ensemble.awaitLeader());
             try (GatewayProcess gateway = new GatewayProcess(
