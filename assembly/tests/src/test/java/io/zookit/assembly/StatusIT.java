@@ -148,9 +148,11 @@ class StatusIT {
             assertTrue(column(status, "disk_headroom_bytes").get(1) instanceof Number);
             assertNull(column(status, "disk_headroom_bytes").get(2));
 
-            Waiting.until(() -> "healthy".equals(admin(adminPort).get("health")), () -> admin(adminPort)
-                    .toString());
+            Waiting.until(
+                    () -> column(admin(adminPort), "state").equals(column(status, "state")),
+                    () -> admin(adminPort).toString());
             assertEquals(status.get("leader"), admin(adminPort).get("leader"));
+            assertEquals("unknown", admin(adminPort).get("health"));
 
             environment = Map.of();
             status(first).expect(3, "TLS");

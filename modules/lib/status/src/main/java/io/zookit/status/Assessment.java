@@ -92,7 +92,7 @@ final class Assessment {
         }
         String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(seen) ? "follower" : "observer";
         MemberStatus report = MemberStatus.builder()
-                .set(Field.ROLE, role)
+                .set(Field.ROLE, role).set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
                 .set(Field.EPOCH, witness.number(Field.EPOCH))
                 .build();
         String detail = "as reported by the leader; " + seen.detail();
@@ -206,13 +206,11 @@ final class Assessment {
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
         }
-        if (config == null && members.size() == 1 && observations.get(0).hasRole("leader")) {
-            problems.add("The membership could not be read. Specify the addresses of all members.");
-        }
         Health health = stalled ? Health.UNAVAILABLE : health(members, tolerance, problems);
+List<String> unknowns = unknowns(members);
+problems.addAll(unknowns);
         return new EnsembleStatus(
-                timeMillis,
-                health,
+                timeMillis, health == Health.HEALTHY && !unknowns.isEmpty() ? Health.UNKNOWN : health,
                 stalled
                         ? "No write can complete: too many transaction logs are stalled."
                         : summary(health, members, tolerance),
@@ -224,7 +222,22 @@ final class Assessment {
                 ElectionMerge.of(observations, leader != null));
     }
 
-    private boolean isDigestUndecided(List<Member> members) {
+    /** Returns a sentence for each missing value that may hide a problem. */
+private List<String> unknowns(List<Member> members) {
+List<String> unknowns = new ArrayList<>();
+for (Member member : members) {
+String remedy = member.report().text(Field.ALARMS_UNKNOWN);
+if (remedy != null) {
+unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
+}
+}
+if (config == null && leader != null && leader.hasRole("leader")) {
+unknowns.add("The membership could not be read, so members may be missing. Provide credentials that may read /zookeeper/config.");
+}
+return unknowns;
+}
+
+private boolean isDigestUndecided(List<Member> members) {
         return leader != null
                 && members.stream().anyMatch(Member::diverged)
                 && faultTolerance(

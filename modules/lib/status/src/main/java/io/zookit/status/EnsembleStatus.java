@@ -43,7 +43,7 @@ public record EnsembleStatus(
         DEGRADED,
         /** The reachable members have no leader with a quorum that can commit. */
         UNAVAILABLE,
-        /** Too few members could be queried to decide. */
+        /** Too few members could be queried, or a missing value may hide a problem. */
         UNKNOWN;
 
         /** Returns the name used in output. */

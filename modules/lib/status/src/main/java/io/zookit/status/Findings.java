@@ -11,9 +11,7 @@ import java.util.Optional;
 /** Lists the problems of one member that need an operator's attention. */
 final class Findings {
     private static final long LAG_MAX = 10_000;
-    private static final long DISK_HEADROOM_BYTES_MIN = 64 << 20;
-    /** The heap is reported as nearly full when the headroom is less than the limit divided by this number. */
-    private static final int HEAP_HEADROOM_DIVISOR = 10;
+    
 
     /** The default {@code syncLimit}. A log that is stalled for less time is treated as slow. */
     private static final long STALLED_MILLIS = 10_000;
@@ -32,8 +30,8 @@ final class Findings {
                 && !isAtRisk(report)
                 && !"timed_out".equals(report.text(Field.WRITE))
                 && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
-                && !isUsedUp(report, Field.DISK_HEADROOM_BYTES)
-                && !isUsedUp(report, Field.QUORUM_CERTIFICATE_SECONDS);
+                && !Alarm.DISK_FULL.isRaised(report)
+                && !Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report);
     }
 
     private static boolean isAtRisk(MemberStatus report) {
@@ -51,23 +49,21 @@ final class Findings {
         };
     }
 
-    private static boolean isUsedUp(MemberStatus report, Field field) {
-        Long left = report.number(field);
-        return left != null && left <= 0;
-    }
+    
 
     private static Optional<String> certificate(MemberStatus report) {
         Long left = report.number(Field.CERTIFICATE_SECONDS);
-        if (isUsedUp(report, Field.QUORUM_CERTIFICATE_SECONDS)) {
+        if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
             return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
         }
-        if (isUsedUp(report, Field.CERTIFICATE_SECONDS)) {
+        if (Alarm.CERTIFICATE_EXPIRED.isRaised(report)) {
             return Optional.of("has an expired certificate, so new TLS connections fail");
         }
-        if (left == null || !isUsedUp(report, Field.RENEWAL_SECONDS)) {
+        if (!Alarm.CERTIFICATE_EXPIRING.isRaised(report)) {
             return Optional.empty();
         }
-        Duration time = Duration.ofSeconds(left);
+        if (left == null) { return Optional.of("has a certificate that expires soon"); }
+Duration time = Duration.ofSeconds(left);
         return Optional.of("has a certificate that expires in "
                 + (time.toDays() > 1
                         ? time.toDays() + " days"
@@ -110,18 +106,14 @@ final class Findings {
         if (stall > 0) {
             found.add("has a transaction log that has made no progress for " + stall + " ms");
         }
-        Long disk = report.number(Field.DISK_HEADROOM_BYTES);
-        if (disk != null && disk < DISK_HEADROOM_BYTES_MIN) {
-            found.add(disk <= 0 ? "has a full disk and rejects writes" : "has a nearly full disk");
+        if (Alarm.DISK_LOW.isRaised(report)) { found.add(Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
         }
-        Long heap = report.number(Field.HEAP_HEADROOM_BYTES);
-        Long limit = report.number(Field.HEAP_LIMIT_BYTES);
         if (undersized) {
             found.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
-        } else if (heap != null && limit != null && heap < limit / HEAP_HEADROOM_DIVISOR) {
-            found.add(heap <= 0 ? "has a full heap, so writes that add data are rejected" : "has a nearly full heap");
+        } else if (Alarm.HEAP_LOW.isRaised(report)) { found.add(Alarm.HEAP_FULL.isRaised(report) ? "has a full heap, so writes that add data are rejected" : "has a nearly full heap");
         }
-        if (member.draining()) {
+        Alarm.unrecognized(report).forEach(alarm -> found.add("reports the alarm " + alarm));
+if (member.draining()) {
             found.add("is drained and accepts no clients");
         }
         String name = member.id() == null ? member.name() : "Server " + member.id();

@@ -5,6 +5,7 @@ import io.zookit.wire.Endpoint;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +46,20 @@ final class MemberProbe {
         Optional<MemberStatus> extended = version == null || version.contains("zookit")
                 ? MemberStatus.parse(optional(server, MemberStatus.COMMAND))
                 : Optional.empty();
-        MemberStatus report = extended.isPresent() ? extended.get() : standard(server, srvr, version);
+        MemberStatus report = extended.isPresent() ? markWithheld(extended.get()) : standard(server, srvr, version);
         return Observation.of(server, identified(server, report), null);
+    }
+
+    /** Marks the report of an earlier build that withholds its figures, and has no alarms to replace them. */
+    private static MemberStatus markWithheld(MemberStatus report) {
+        boolean known = report.config().isPresent()
+                || Stream.of(Field.ALARMS, Field.DISK_HEADROOM_BYTES, Field.HEAP_LIMIT_BYTES)
+                        .anyMatch(field -> report.text(field) != null);
+        return known
+                ? report
+                : report.toBuilder()
+                        .set(Field.ALARMS_UNKNOWN, "Upgrade it, or add memb to its 4lw.commands.whitelist.")
+                        .build();
     }
 
     private String unexpected(String response) {

@@ -71,6 +71,10 @@ public final class MemberStatus {
         RENEWAL_SECONDS,
         /** {@code completed} or {@code timed_out}: the result of a {@link WriteCheck}. Set by the collector. */
         WRITE,
+        /** The raised {@linkplain Alarm alarms}, separated by commas; empty if there are none. */
+        ALARMS,
+        /** Why neither the alarms nor their figures are known, and the remedy. Set by the collector. */
+        ALARMS_UNKNOWN,
         /** The age of the oldest state that the member's history can show. */
         HISTORY_SECONDS,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
@@ -210,6 +214,18 @@ public final class MemberStatus {
         /** Sets the membership, given in the format of {@code /zookeeper/config}. */
         public Builder config(String text) {
             text.lines().forEach(line -> putLine(CONFIG, line));
+            return this;
+        }
+
+        /** Sets what the health depends on, without the figures, addresses and membership in the details. */
+        public Builder conditions(MemberStatus details) {
+            set(Field.ALARMS, Alarm.format(details));
+            set(Field.DIGEST, details.text(Field.DIGEST));
+            set(Field.UNCONFIRMED, details.text(Field.UNCONFIRMED));
+            for (long id : details.config().map(EnsembleConfig::voters).orElse(List.of())) {
+                peer(id, PeerField.UNDERSIZED, details.peer(id, PeerField.UNDERSIZED));
+                peer(id, PeerField.DIGEST_MAJORITY, details.peer(id, PeerField.DIGEST_MAJORITY));
+            }
             return this;
         }
 

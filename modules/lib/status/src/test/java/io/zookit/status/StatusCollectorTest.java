@@ -435,4 +435,41 @@ class StatusCollectorTest {
         zookit("zk2:2181", serving(2, "leader").elections(List.of(won)));
         assertEquals(List.of(won, first), collect("zk1").elections());
     }
+
+
+/** Returns the report of a member that withholds its details. */
+private static MemberStatus.Builder restricted(long id, String role) {
+return MemberStatus.builder().set(Field.ID, id).set(Field.STATE, "serving").set(Field.ROLE, role).set(Field.EPOCH, 5);
+}
+
+@Test
+void withheldFiguresCauseTheSameFindings() throws InterruptedException {
+healthy();
+for (Field field : List.of(Field.DISK_HEADROOM_BYTES, Field.HEAP_HEADROOM_BYTES, Field.CERTIFICATE_SECONDS, Field.QUORUM_CERTIFICATE_SECONDS, Field.RENEWAL_SECONDS)) {
+for (long value : List.of(0L, 1L, 1L << 40)) {
+MemberStatus.Builder details = serving(3, "follower").set(Field.HEAP_LIMIT_BYTES, 100).set(field, value);
+zookit("zk3:2181", details);
+EnsembleStatus open = collect("zk1");
+zookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+EnsembleStatus withheld = collect("zk1");
+assertFalse(value == 0 && withheld.health() == Health.HEALTHY, field.name());
+assertEquals(open.problems(), withheld.problems());
+assertEquals(open.faultTolerance(), withheld.faultTolerance());
+assertNull(withheld.member(3).orElseThrow().report().text(field));
+}
+}
+}
+
+@Test
+void unknownValuesAreNotHealthy() throws InterruptedException {
+zookit("zk1:2181", restricted(1, "follower").set(Field.ALARMS, ""));
+zookit("zk2:2181", restricted(2, "leader").set(Field.ALARMS, ""));
+assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
+
+healthy();
+zookit("zk3:2181", restricted(3, "follower"));
+assertEquals(Health.UNKNOWN, collect("zk1").health());
+zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
+assertEquals(List.of("Server 3 reports the alarm newer."), collect("zk1").problems());
+}
 }

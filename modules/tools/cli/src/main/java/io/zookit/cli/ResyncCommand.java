@@ -99,7 +99,8 @@ final class ResyncCommand extends EnsembleCommand {
                 .forEach(member -> ids.remove(member.id()));
         return ids.isEmpty()
                 ? ""
-                : " The servers " + ids + " report no digest. That requires digest.enabled, and memb in"
+                : " The servers " + ids
+                        + " report no digest. That requires digest.enabled. Build 4 and earlier also need memb in"
                         + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
                         + " A damaged member with repair.auto=true needs neither.";
     }

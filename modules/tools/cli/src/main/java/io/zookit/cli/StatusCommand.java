@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "0:Healthy.",
             "1:Degraded: there is a quorum, but a member needs attention.",
             "2:Unavailable: there is no leader with a quorum.",
-            "3:Unknown: too few members could be queried, or the arguments are invalid."
+            "3:Unknown: a member or a value could not be queried, or the arguments are invalid."
         },
         mixinStandardHelpOptions = true)
 final class StatusCommand extends EnsembleCommand {

@@ -51,30 +51,35 @@ final class MemberStatusReport {
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
         }
-        if (trusted || isOpenToAnyone(facts)) {
-            long disk = facts.diskSpace().bytesBeforeFloor();
-            status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
-            Map<String, List<Double>> measured =
-                    facts.options().description().machine().plugins();
-            status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
-                    .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
-                    .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
-            facts.historyMillis()
-                    .ifPresent(millis -> status.set(Field.HISTORY_SECONDS, TimeUnit.MILLISECONDS.toSeconds(millis)));
-            long heapLimit = facts.heap().dataLimitBytes();
-            if (heapLimit != 0) {
-                status.set(
-                                Field.HEAP_HEADROOM_BYTES,
-                                Math.max(0, heapLimit - facts.heap().usedBytes()))
-                        .set(Field.HEAP_LIMIT_BYTES, heapLimit);
-            }
-            if (ensemble != null) {
-                status.set(Field.DIGEST, digest(facts))
-                        .set(Field.UNCONFIRMED, facts.parts().repair().isUnconfirmed() ? true : null);
-                ensemble.describe(status);
-            }
+        MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
+        addDetails(facts, details);
+        return status.conditions(details.build()).build();
+    }
+
+    private static void addDetails(PipelineFacts facts, MemberStatus.Builder status) {
+        EnsembleMemberFacts ensemble = facts.ensemble();
+        DataState data = facts.dataState();
+        long disk = facts.diskSpace().bytesBeforeFloor();
+        status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
+        Map<String, List<Double>> measured =
+                facts.options().description().machine().plugins();
+        status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
+                .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
+                .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
+        facts.historyMillis()
+                .ifPresent(millis -> status.set(Field.HISTORY_SECONDS, TimeUnit.MILLISECONDS.toSeconds(millis)));
+        long heapLimit = facts.heap().dataLimitBytes();
+        if (heapLimit != 0) {
+            status.set(
+                            Field.HEAP_HEADROOM_BYTES,
+                            Math.max(0, heapLimit - facts.heap().usedBytes()))
+                    .set(Field.HEAP_LIMIT_BYTES, heapLimit);
         }
-        return status.build();
+        if (ensemble != null) {
+            status.set(Field.DIGEST, digest(facts))
+                    .set(Field.UNCONFIRMED, facts.parts().repair().isUnconfirmed() ? true : null);
+            ensemble.describe(status);
+        }
     }
 
     /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */
