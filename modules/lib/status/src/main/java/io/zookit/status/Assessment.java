@@ -26,10 +26,12 @@ final class Assessment {
     private final List<Observation> observations;
     private final @Nullable Long self;
     private final @Nullable Observation leader;
+    private final List<String> competingQuorums;
 
     Assessment(@Nullable EnsembleConfig config, List<Observation> all, @Nullable Long self) {
         this.config = config;
         this.self = self;
+        this.competingQuorums = SplitBrain.quorums(all);
         Optional<Observation> witness =
                 leader(all).or(() -> all.stream().filter(Observation::serves).findFirst());
         Set<Long> ids = new HashSet<>();
@@ -52,7 +54,7 @@ final class Assessment {
         return all.stream().filter(seen -> seen.hasRole("leader")).max(Comparator.comparingLong(Assessment::epoch));
     }
 
-    private static long epoch(Observation seen) {
+    static long epoch(Observation seen) {
         Long epoch = seen.report().number(Field.EPOCH);
         return epoch != null
                 ? epoch
@@ -92,7 +94,8 @@ final class Assessment {
         }
         String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(seen) ? "follower" : "observer";
         MemberStatus report = MemberStatus.builder()
-                .set(Field.ROLE, role).set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
+                .set(Field.ROLE, role)
+                .set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
                 .set(Field.EPOCH, witness.number(Field.EPOCH))
                 .build();
         String detail = "as reported by the leader; " + seen.detail();
@@ -186,6 +189,9 @@ final class Assessment {
 
     EnsembleStatus status(long timeMillis) {
         List<Member> members = observations.stream().map(this::member).toList();
+        if (!competingQuorums.isEmpty()) {
+            return splitBrain(timeMillis, members);
+        }
         OptionalInt tolerance = faultTolerance(members, Member::inQuorum);
         boolean stalled = tolerance.isPresent()
                 && faultTolerance(members, member -> member.inQuorum() && !Findings.isStalled(member))
@@ -207,10 +213,12 @@ final class Assessment {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
         }
         Health health = stalled ? Health.UNAVAILABLE : health(members, tolerance, problems);
-List<String> unknowns = unknowns(members);
-problems.addAll(unknowns);
+        List<String> unknowns = unknowns(members);
+        problems.addAll(unknowns);
         return new EnsembleStatus(
-                timeMillis, health == Health.HEALTHY && !unknowns.isEmpty() ? Health.UNKNOWN : health,
+                timeMillis,
+                health == Health.HEALTHY && !unknowns.isEmpty() ? Health.UNKNOWN : health,
+                false,
                 stalled
                         ? "No write can complete: too many transaction logs are stalled."
                         : summary(health, members, tolerance),
@@ -222,22 +230,40 @@ problems.addAll(unknowns);
                 ElectionMerge.of(observations, leader != null));
     }
 
-    /** Returns a sentence for each missing value that may hide a problem. */
-private List<String> unknowns(List<Member> members) {
-List<String> unknowns = new ArrayList<>();
-for (Member member : members) {
-String remedy = member.report().text(Field.ALARMS_UNKNOWN);
-if (remedy != null) {
-unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
-}
-}
-if (config == null && leader != null && leader.hasRole("leader")) {
-unknowns.add("The membership could not be read, so members may be missing. Provide credentials that may read /zookeeper/config.");
-}
-return unknowns;
-}
+    /** Omits the other findings, because they compare the members with a single leader. */
+    private EnsembleStatus splitBrain(long timeMillis, List<Member> members) {
+        String summary = "Split brain: " + competingQuorums.size()
+                + " leaders accept writes independently. Stop the members of all but one; see \"Split brain\" in docs/runbook.md.";
+        return new EnsembleStatus(
+                timeMillis,
+                Health.UNAVAILABLE,
+                true,
+                summary,
+                self,
+                config,
+                null,
+                competingQuorums,
+                members,
+                ElectionMerge.of(observations, true));
+    }
 
-private boolean isDigestUndecided(List<Member> members) {
+    /** Returns a sentence for each missing value that may hide a problem. */
+    private List<String> unknowns(List<Member> members) {
+        List<String> unknowns = new ArrayList<>();
+        for (Member member : members) {
+            String remedy = member.report().text(Field.ALARMS_UNKNOWN);
+            if (remedy != null) {
+                unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
+            }
+        }
+        if (config == null && leader != null && leader.hasRole("leader")) {
+            unknowns.add(
+                    "The membership could not be read, so members may be missing. Provide credentials that may read /zookeeper/config.");
+        }
+        return unknowns;
+    }
+
+    private boolean isDigestUndecided(List<Member> members) {
         return leader != null
                 && members.stream().anyMatch(Member::diverged)
                 && faultTolerance(

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The status of an ensemble at one moment.
  *
  * @param timeMillis the time of collection, in milliseconds since 1970
+ * @param splitBrain whether several leaders have a quorum each
  * @param summary one sentence on the health
  * @param self the id of the member that collected the status, or {@code null} for a tool
  * @param config the membership, or {@code null} if the server is standalone or no member has reported it
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record EnsembleStatus(
         long timeMillis,
         Health health,
+        boolean splitBrain,
         String summary,
         @Nullable Long self,
         @Nullable EnsembleConfig config,
@@ -41,7 +43,7 @@ public record EnsembleStatus(
         HEALTHY,
         /** The ensemble has a quorum, but there are problems. */
         DEGRADED,
-        /** The reachable members have no leader with a quorum that can commit. */
+        /** The reachable members have no leader with a quorum that can commit, or several. */
         UNAVAILABLE,
         /** Too few members could be queried, or a missing value may hide a problem. */
         UNKNOWN;
@@ -118,6 +120,7 @@ public record EnsembleStatus(
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("time", timeMillis);
         fields.put("health", health.text());
+        fields.put("split_brain", splitBrain);
         fields.put("summary", summary);
         fields.put("standalone", standalone());
         fields.put("self", self);

@@ -11,7 +11,6 @@ import java.util.Optional;
 /** Lists the problems of one member that need an operator's attention. */
 final class Findings {
     private static final long LAG_MAX = 10_000;
-    
 
     /** The default {@code syncLimit}. A log that is stalled for less time is treated as slow. */
     private static final long STALLED_MILLIS = 10_000;
@@ -49,8 +48,6 @@ final class Findings {
         };
     }
 
-    
-
     private static Optional<String> certificate(MemberStatus report) {
         Long left = report.number(Field.CERTIFICATE_SECONDS);
         if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
@@ -62,8 +59,10 @@ final class Findings {
         if (!Alarm.CERTIFICATE_EXPIRING.isRaised(report)) {
             return Optional.empty();
         }
-        if (left == null) { return Optional.of("has a certificate that expires soon"); }
-Duration time = Duration.ofSeconds(left);
+        if (left == null) {
+            return Optional.of("has a certificate that expires soon");
+        }
+        Duration time = Duration.ofSeconds(left);
         return Optional.of("has a certificate that expires in "
                 + (time.toDays() > 1
                         ? time.toDays() + " days"
@@ -79,7 +78,10 @@ Duration time = Duration.ofSeconds(left);
                 if ("standalone".equals(report.text(Field.ROLE)) && !member.leads()) {
                     found.add("is a standalone server, not a member");
                 } else if (hasLeader && !member.inQuorum()) {
-                    found.add("does not follow the current leader");
+                    found.add(
+                            "leader".equals(report.text(Field.ROLE))
+                                    ? "also acts as a leader. If this persists, it is a split brain"
+                                    : "does not follow the current leader");
                 } else if (Objects.requireNonNullElse(member.lag(), 0L) > LAG_MAX) {
                     found.add("is " + member.lag() + " transactions behind the leader");
                 }
@@ -106,14 +108,20 @@ Duration time = Duration.ofSeconds(left);
         if (stall > 0) {
             found.add("has a transaction log that has made no progress for " + stall + " ms");
         }
-        if (Alarm.DISK_LOW.isRaised(report)) { found.add(Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
+        if (Alarm.DISK_LOW.isRaised(report)) {
+            found.add(
+                    Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
         }
         if (undersized) {
             found.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
-        } else if (Alarm.HEAP_LOW.isRaised(report)) { found.add(Alarm.HEAP_FULL.isRaised(report) ? "has a full heap, so writes that add data are rejected" : "has a nearly full heap");
+        } else if (Alarm.HEAP_LOW.isRaised(report)) {
+            found.add(
+                    Alarm.HEAP_FULL.isRaised(report)
+                            ? "has a full heap, so writes that add data are rejected"
+                            : "has a nearly full heap");
         }
         Alarm.unrecognized(report).forEach(alarm -> found.add("reports the alarm " + alarm));
-if (member.draining()) {
+        if (member.draining()) {
             found.add("is drained and accepts no clients");
         }
         String name = member.id() == null ? member.name() : "Server " + member.id();

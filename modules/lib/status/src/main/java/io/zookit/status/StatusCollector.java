@@ -123,6 +123,7 @@ public final class StatusCollector {
                     member -> discover(member, usualPort, taken),
                     member -> late(book.find(member).orElse(null)).withId(member.id())));
         }
+        discoverOtherQuorums(all, usualPort);
         Map<Endpoint, WriteCheck.Result> written = checkWrites(all, writes);
         // If a probe has timed out, query the responding members again: an election may have begun or ended during the
         // wait.
@@ -142,6 +143,23 @@ public final class StatusCollector {
         }
         all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
         return new Assessment(adoptConfig(all), all, self).status(wallMillis.getAsLong());
+    }
+
+    /** Adds the serving members that only a server in another epoch than the leader's lists in its membership. */
+    private void discoverOtherQuorums(List<Observation> all, int usualPort) throws InterruptedException {
+        Optional<Long> epoch = Assessment.leader(all).map(Assessment::epoch);
+        List<EnsembleConfig> others = all.stream()
+                .filter(seen -> seen.serves() && epoch.isPresent() && Assessment.epoch(seen) != epoch.get())
+                .flatMap(seen -> seen.report().config().stream())
+                .distinct()
+                .toList();
+        for (EnsembleConfig other : others) {
+            tasks
+                    .map(missing(other, all), member -> discover(member, usualPort, Set.of()), member -> late(null))
+                    .stream()
+                    .filter(Observation::serves)
+                    .forEach(all::add);
+        }
     }
 
     /** Returns the results of the members that could be checked. */

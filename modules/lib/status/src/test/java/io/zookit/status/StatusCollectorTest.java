@@ -334,7 +334,9 @@ class StatusCollectorTest {
         zookit("zk1:2181", serving(1, "leader").set(Field.EPOCH, 4));
         EnsembleStatus status = collect("zk1");
         assertEquals(2L, status.leader().orElseThrow().id());
-        assertEquals(List.of("Server 1 does not follow the current leader."), status.problems());
+        assertFalse(status.splitBrain());
+        assertEquals(
+                List.of("Server 1 also acts as a leader. If this persists, it is a split brain."), status.problems());
     }
 
     @Test
@@ -436,40 +438,74 @@ class StatusCollectorTest {
         assertEquals(List.of(won, first), collect("zk1").elections());
     }
 
+    /** Returns the report of a member that withholds its details. */
+    private static MemberStatus.Builder restricted(long id, String role) {
+        return MemberStatus.builder()
+                .set(Field.ID, id)
+                .set(Field.STATE, "serving")
+                .set(Field.ROLE, role)
+                .set(Field.EPOCH, 5);
+    }
 
-/** Returns the report of a member that withholds its details. */
-private static MemberStatus.Builder restricted(long id, String role) {
-return MemberStatus.builder().set(Field.ID, id).set(Field.STATE, "serving").set(Field.ROLE, role).set(Field.EPOCH, 5);
-}
+    @Test
+    void withheldFiguresCauseTheSameFindings() throws InterruptedException {
+        healthy();
+        for (Field field : List.of(
+                Field.DISK_HEADROOM_BYTES,
+                Field.HEAP_HEADROOM_BYTES,
+                Field.CERTIFICATE_SECONDS,
+                Field.QUORUM_CERTIFICATE_SECONDS,
+                Field.RENEWAL_SECONDS)) {
+            for (long value : List.of(0L, 1L, 1L << 40)) {
+                MemberStatus.Builder details =
+                        serving(3, "follower").set(Field.HEAP_LIMIT_BYTES, 100).set(field, value);
+                zookit("zk3:2181", details);
+                EnsembleStatus open = collect("zk1");
+                zookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+                EnsembleStatus withheld = collect("zk1");
+                assertFalse(value == 0 && withheld.health() == Health.HEALTHY, field.name());
+                assertEquals(open.problems(), withheld.problems());
+                assertEquals(open.faultTolerance(), withheld.faultTolerance());
+                assertNull(withheld.member(3).orElseThrow().report().text(field));
+            }
+        }
+    }
 
-@Test
-void withheldFiguresCauseTheSameFindings() throws InterruptedException {
-healthy();
-for (Field field : List.of(Field.DISK_HEADROOM_BYTES, Field.HEAP_HEADROOM_BYTES, Field.CERTIFICATE_SECONDS, Field.QUORUM_CERTIFICATE_SECONDS, Field.RENEWAL_SECONDS)) {
-for (long value : List.of(0L, 1L, 1L << 40)) {
-MemberStatus.Builder details = serving(3, "follower").set(Field.HEAP_LIMIT_BYTES, 100).set(field, value);
-zookit("zk3:2181", details);
-EnsembleStatus open = collect("zk1");
-zookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
-EnsembleStatus withheld = collect("zk1");
-assertFalse(value == 0 && withheld.health() == Health.HEALTHY, field.name());
-assertEquals(open.problems(), withheld.problems());
-assertEquals(open.faultTolerance(), withheld.faultTolerance());
-assertNull(withheld.member(3).orElseThrow().report().text(field));
-}
-}
-}
+    @Test
+    void unknownValuesAreNotHealthy() throws InterruptedException {
+        zookit("zk1:2181", restricted(1, "follower").set(Field.ALARMS, ""));
+        zookit("zk2:2181", restricted(2, "leader").set(Field.ALARMS, ""));
+        assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
 
-@Test
-void unknownValuesAreNotHealthy() throws InterruptedException {
-zookit("zk1:2181", restricted(1, "follower").set(Field.ALARMS, ""));
-zookit("zk2:2181", restricted(2, "leader").set(Field.ALARMS, ""));
-assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
+        healthy();
+        zookit("zk3:2181", restricted(3, "follower"));
+        assertEquals(Health.UNKNOWN, collect("zk1").health());
+        zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
+        assertEquals(
+                List.of("Server 3 reports the alarm newer."), collect("zk1").problems());
+    }
 
-healthy();
-zookit("zk3:2181", restricted(3, "follower"));
-assertEquals(Health.UNKNOWN, collect("zk1").health());
-zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
-assertEquals(List.of("Server 3 reports the alarm newer."), collect("zk1").problems());
-}
+    @Test
+    void twoLeadersWithAQuorumEachAreASplitBrain() throws InterruptedException {
+        healthy();
+        zookit("zk1:2181", restricted(1, "leader").set(Field.EPOCH, 1005).config("server.1=zk1:2888:3888"));
+        for (String servers : List.of("zk1,zk2,zk3", "zk1,zk2", "zk1,zk3", "zk2", "zk3")) {
+            EnsembleStatus status = collect(servers);
+            assertEquals(Health.UNAVAILABLE, status.health(), servers);
+            assertEquals(true, status.fields().get("split_brain"));
+            assertNull(status.faultTolerance());
+            assertEquals(
+                    List.of(
+                            "Server 1 leads the servers [1] in epoch 1005.",
+                            "Server 2 leads the servers [2, 3] in epoch 5."),
+                    status.problems());
+        }
+        network.lostHosts.add("zk3");
+        assertFalse(collect("zk2").splitBrain());
+        assertEquals(
+                Health.UNAVAILABLE,
+                collector
+                        .collect(Endpoint.parseAll("zk2"), (server, id) -> WriteCheck.Result.COMPLETED)
+                        .health());
+    }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:Healthy.",
             "1:Degraded: there is a quorum, but a member needs attention.",
-            "2:Unavailable: there is no leader with a quorum.",
+            "2:Unavailable: there is no leader with a quorum, or a split brain.",
             "3:Unknown: a member or a value could not be queried, or the arguments are invalid."
         },
         mixinStandardHelpOptions = true)
