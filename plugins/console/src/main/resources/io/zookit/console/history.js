@@ -112,7 +112,7 @@ export class HistoryView {
   }
 
   async loadDeletions(limit) {
-    const {deletions, more} = await get('deletions', {path: this.path, limit});
+    const {deletions, groups, more} = await get('deletions', {path: this.path, limit, grouped: true});
     const row = deletion => element('tr', {},
       element('td', {}, dateTime(deletion.time)),
       element('td', {class: 'mono'}, deletion.session),
@@ -128,6 +128,7 @@ export class HistoryView {
       element('div', {class: 'card grid'}, element('table', {},
         element('thead', {}, element('tr', {}, ['Time', 'Session', 'Root path', 'Znodes', ''].map(label => element('th', {scope: 'col'}, label)))),
         element('tbody', {}, deletions.map(row)))),
+      ...groups.slice(0, limit).map(group => element('p', {class: 'kind path'}, `${count(group.deletions)} more deletions below ${group.parent}`)),
       ...more ? [element('div', {}, older)] : [],
       element('h3', {}, 'Changes'));
   }

@@ -11,6 +11,7 @@ import io.zookit.history.NewestChanges;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
 import io.zookit.history.QueryLimits;
+import io.zookit.history.RankedDeletions;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
@@ -35,7 +36,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,9 +117,20 @@ final class ServerHistory implements HistoryAccess {
         Moment before = moment(parameters, "before");
         long pauseMillis = pauseMillis(parameters);
         int limit = (int) number(parameters, "limit", CHANGES_DEFAULT, CHANGES_MAX);
+        boolean grouped = flag(parameters, "grouped", false);
         return query((history, fields) -> {
-            List<Deletion> deletions = new ArrayList<>(history.deletions(path, before, pauseMillis));
-            Collections.reverse(deletions);
+            List<Deletion> deletions = new ArrayList<>();
+            if (grouped) {
+                RankedDeletions ranked = history.rankedDeletions(path, before, pauseMillis);
+                deletions.addAll(ranked.deletions());
+                fields.put(
+                        "groups",
+                        ranked.groups().stream().map(HistoryFields::of).toList());
+                fields.put("omitted", ranked.omitted());
+            } else {
+                deletions.addAll(history.deletions(path, before, pauseMillis));
+            }
+            deletions.sort(Comparator.comparingLong(Deletion::firstZxid).reversed());
             fields.put("path", path);
             fields.put("range", HistoryFields.of(history.range()));
             fields.put("more", deletions.size() > limit);

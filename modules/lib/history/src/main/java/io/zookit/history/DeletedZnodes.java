@@ -3,7 +3,6 @@ package io.zookit.history;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.ZnodePath;
-import io.zookit.model.Zxid;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,6 +28,7 @@ final class DeletedZnodes {
     private final NavigableMap<String, PastZnode> deleted = new TreeMap<>();
     private final boolean ofAllSessions;
     private final ClientDeletes deletes = new ClientDeletes();
+    private final RecoveryAdvice advice = new RecoveryAdvice();
     private long deletedAgain;
     private long nearby;
     private long firstNearbyZxid;
@@ -155,13 +155,8 @@ final class DeletedZnodes {
             return List.of();
         }
         return List.of("Not included: " + nearby + " other deletes below " + top + " during this deletion or the "
-                + NEARBY_MILLIS / 60_000 + " minutes before it. To revert them too, run: "
-                + recoverCommand(top, Math.min(firstNearbyZxid, deletion.firstZxid())));
-    }
-
-    static String recoverCommand(String top, long firstZxid) {
-        String quoted = top.matches("[\\w/.-]+") ? top : "'" + top.replace("'", "'\\''") + "'";
-        return "zkTool.sh recover " + quoted + " --deleted-since " + Zxid.text(firstZxid);
+                + NEARBY_MILLIS / 60_000 + " minutes before it. "
+                + advice.text(top, Math.min(firstNearbyZxid, deletion.firstZxid())));
     }
 
     private void count(Scope scope, LoggedTxn logged, long afterZxid) {
@@ -171,11 +166,15 @@ final class DeletedZnodes {
         deletes.begin(logged.txn(), sessionId);
         for (Txn write : Writes.of(logged.txn())) {
             String path = Writes.path(write);
+            if (scope.contains(path)) {
+                advice.observe(write);
+            }
             if (scope.contains(path)
                     && deletes.losesData(write, sessionId)
                     && !own
                     && zxid > afterZxid
                     && !deleted.containsKey(path)) {
+                advice.countDeletes(1);
                 firstNearbyZxid = nearby++ == 0 ? zxid : firstNearbyZxid;
             }
         }

@@ -5,11 +5,10 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.LoggedTxn;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +25,16 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
 
     private final Scope scope;
     private final long pauseMillis;
-    private final Map<Long, Deletion> running = new LinkedHashMap<>();
+    private final Map<Long, DeleteSeries> running = new LinkedHashMap<>();
     private @Nullable Deletion latest;
     private @Nullable Deletion ofTop;
     private final ClientDeletes deletes = new ClientDeletes();
 
-    /** The newest deletions, by their first zxid. */
-    private final NavigableMap<Long, Deletion> found = new TreeMap<>();
+    /** The newest deletions by their first zxid, in the order of their last delete. */
+    private final Map<Long, Deletion> found = new LinkedHashMap<>();
+
+    private final DeletionRanking ranking = new DeletionRanking();
+    private RecoveryAdvice advice = new RecoveryAdvice();
 
     private long firstZxidAfterTop = -1;
 
@@ -49,7 +51,20 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
 
     /** Returns the newest deletions, oldest first. */
     List<Deletion> deletions() {
-        return List.copyOf(found.values());
+        return found.values().stream()
+                .sorted(Comparator.comparingLong(Deletion::firstZxid))
+                .toList();
+    }
+
+    /** Ends all series, and ranks the deletions. Call after the last transaction. */
+    RankedDeletions ranked() {
+        List.copyOf(running.keySet()).forEach(this::end);
+        return ranking.result();
+    }
+
+    /** Returns how to revert the deletions since {@link #ambiguousSince}. */
+    String advice() {
+        return advice.text(scope.path(), ambiguousSince());
     }
 
     /** Returns the first zxid of the deletions that the user may mean, or -1 if there is only one. */
@@ -68,7 +83,7 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
     public void accept(LoggedTxn logged) {
         TxnHeader header = logged.header();
         if (logged.txn() instanceof Txn.CloseSession) {
-            running.remove(header.sessionId());
+            end(header.sessionId());
         }
         deletes.begin(logged.txn(), header.sessionId());
         for (Txn write : Writes.of(logged.txn())) {
@@ -76,9 +91,10 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
             if (!scope.contains(path)) {
                 continue;
             }
+            advice.observe(write);
             boolean losesData = deletes.losesData(write, header.sessionId());
             if (!(write instanceof Txn.Delete)) {
-                running.remove(header.sessionId());
+                end(header.sessionId());
             } else if (write.type() == OpCode.DELETE_CONTAINER) {
                 removedByServer(header, path);
             } else if (losesData) {
@@ -96,41 +112,68 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
             boolean emptied = latest != null && (ofTop == null || latest.lastZxid() > ofTop.lastZxid());
             if (!emptied) {
                 ofTop = begin(header, path);
-                found.put(header.zxid(), ofTop);
+                remember(ofTop);
+                ranking.add(new DeleteSeries(ofTop, path, false));
             } else {
                 ofTop = latest;
             }
+            advice = new RecoveryAdvice();
             firstZxidAfterTop = -1;
         }
     }
 
     private void deleted(TxnHeader header, String path) {
-        Deletion before = running.remove(header.sessionId());
-        Deletion deletion = before == null || header.timeMillis() - before.lastTime() > pauseMillis
-                ? begin(header, path)
-                : new Deletion(
-                        before.sessionId(),
-                        before.firstZxid(),
-                        header.zxid(),
-                        before.firstTime(),
-                        header.timeMillis(),
-                        before.znodes() + 1,
-                        commonAncestor(before.root(), path));
-        found.put(deletion.firstZxid(), deletion);
-        if (found.size() > DELETIONS_MAX) {
-            found.pollFirstEntry();
+        DeleteSeries before = running.remove(header.sessionId());
+        if (before != null && header.timeMillis() - before.deletion().lastTime() > pauseMillis) {
+            ranking.add(before);
+            before = null;
         }
-        latest = deletion;
+        DeleteSeries series =
+                before == null ? new DeleteSeries(begin(header, path), path, false) : extend(before, header, path);
+        running.put(header.sessionId(), series);
+        latest = series.deletion();
+        remember(latest);
         if (path.equals(scope.path())) {
-            ofTop = deletion;
+            ofTop = latest;
             firstZxidAfterTop = -1;
+            advice = new RecoveryAdvice();
+            advice.countDeletes(series.deletion().znodes());
+            end(header.sessionId());
         } else {
             firstZxidAfterTop = firstZxidAfterTop < 0 ? header.zxid() : firstZxidAfterTop;
-            running.put(header.sessionId(), deletion);
+            advice.countDeletes(1);
         }
         if (running.size() > SESSIONS_MAX) {
-            running.remove(running.keySet().iterator().next());
+            end(running.keySet().iterator().next());
         }
+    }
+
+    private void end(long sessionId) {
+        DeleteSeries series = running.remove(sessionId);
+        if (series != null) {
+            ranking.add(series);
+        }
+    }
+
+    private void remember(Deletion deletion) {
+        found.remove(deletion.firstZxid());
+        found.put(deletion.firstZxid(), deletion);
+        if (found.size() > DELETIONS_MAX) {
+            found.remove(found.keySet().iterator().next());
+        }
+    }
+
+    private static DeleteSeries extend(DeleteSeries series, TxnHeader header, String path) {
+        Deletion before = series.deletion();
+        Deletion longer = new Deletion(
+                before.sessionId(),
+                before.firstZxid(),
+                header.zxid(),
+                before.firstTime(),
+                header.timeMillis(),
+                before.znodes() + 1,
+                commonAncestor(before.root(), path));
+        return new DeleteSeries(longer, path, series.removesSubtree() || Scope.isBelow(series.lastPath(), path));
     }
 
     private static String commonAncestor(String root, String path) {

@@ -202,8 +202,8 @@ public final class History {
                 throw new HistoryException(
                         HistoryException.Reason.NOT_FOUND,
                         "There are several deletions below " + path
-                                + ", so nothing was restored. List them with undelete --list, and choose one with --deletion. To restore everything that is missing, run: "
-                                + DeletedZnodes.recoverCommand(path, finder.ambiguousSince()));
+                                + ", so nothing was restored. List them with undelete --list, and choose one with --deletion. "
+                                + finder.advice());
             }
             current.requireUnbroken(deletion.firstZxid(), deletion.lastZxid());
             return new DeletedZnodes(current, path, deletion, false).collect(true);
@@ -214,6 +214,12 @@ public final class History {
     public List<Deletion> deletions(String path, @Nullable Moment before, long pauseMillis) {
         return query(current ->
                 find(current, new Scope(path, true, false), before, pauseMillis).deletions());
+    }
+
+    /** Ranks and groups all deletions within a subtree. The parameters are those of {@link #lastDeletion}. */
+    public RankedDeletions rankedDeletions(String path, @Nullable Moment before, long pauseMillis) {
+        return query(current ->
+                find(current, new Scope(path, true, false), before, pauseMillis).ranked());
     }
 
     /** Returns the deletion within a subtree that ends with a zxid. */

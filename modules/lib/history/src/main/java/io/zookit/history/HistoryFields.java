@@ -101,4 +101,13 @@ public final class HistoryFields {
         fields.put("root", deletion.root());
         return fields;
     }
+
+    /** Returns the fields of summarized deletions. */
+    public static Map<String, @Nullable Object> of(RankedDeletions.Group group) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("parent", group.parent());
+        fields.put("deletions", group.deletions());
+        fields.put("znodes", group.znodes());
+        return fields;
+    }
 }

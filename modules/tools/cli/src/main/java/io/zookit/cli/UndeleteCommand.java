@@ -5,6 +5,7 @@ import io.zookit.history.Deletion;
 import io.zookit.history.History;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
+import io.zookit.history.RankedDeletions;
 import io.zookit.model.Zxid;
 import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
@@ -28,8 +29,13 @@ final class UndeleteCommand extends LiveRestoreCommand {
     @Parameters(arity = "0..1", paramLabel = "PATH", description = "The root of the deleted subtree.")
     private String path = "";
 
-    @Option(names = "--list", description = "List the recent deletions below PATH (default: /), and restore nothing.")
+    @Option(
+            names = "--list",
+            description = "List the deletions below PATH (default: /), whole subtrees first, and restore nothing.")
     private boolean list;
+
+    @Option(names = "--ungrouped", description = "With --list: list the newest deletions individually, oldest first.")
+    private boolean ungrouped;
 
     @Option(
             names = "--deletion",
@@ -58,21 +64,43 @@ final class UndeleteCommand extends LiveRestoreCommand {
         Moment limit = moment(before);
         long pauseMillis = TimeUnit.SECONDS.toMillis(pauseSeconds);
         if (list) {
-            List<Deletion> deletions =
-                    query(history -> history.deletions(path.isEmpty() ? "/" : path, limit, pauseMillis));
-            for (Deletion each : deletions) {
-                out.println(HistoryCommand.time(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
-                        + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
-                        + HistoryText.printable(each.root()));
-            }
-            out.println(deletions.size() + " deletions. " + query(History::range));
-            return Main.EXIT_NORMAL;
+            return list(path.isEmpty() ? "/" : path, limit, pauseMillis, out);
+        }
+        if (ungrouped) {
+            throw new ToolException("--ungrouped requires --list.", Main.EXIT_INVALID);
         }
         if (path.isEmpty() && chosen == null) {
             throw new ToolException("Specify a PATH, or use --list.", Main.EXIT_INVALID);
         }
         path = path.isEmpty() ? "/" : path;
         return connected(session -> undelete(session, limit, pauseMillis, out));
+    }
+
+    private int list(String top, @Nullable Moment limit, long pauseMillis, PrintWriter out) {
+        RankedDeletions found = query(history -> {
+            RankedDeletions ranked = history.rankedDeletions(top, limit, pauseMillis);
+            if (!ungrouped) {
+                return ranked;
+            }
+            List<Deletion> newest = history.deletions(top, limit, pauseMillis);
+            return new RankedDeletions(newest, List.of(), ranked.total() - newest.size());
+        });
+        for (Deletion each : found.deletions()) {
+            out.println(HistoryCommand.time(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
+                    + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
+                    + HistoryText.printable(each.root()));
+        }
+        for (RankedDeletions.Group group : found.groups()) {
+            out.println(group.deletions() + " more deletions of " + group.znodes() + " znodes below "
+                    + HistoryText.printable(group.parent()) + " (--ungrouped lists them)");
+        }
+        out.println(found.total() + " deletions. " + query(History::range));
+        if (found.omitted() > 0) {
+            out.println("note: The list is truncated, and lacks " + found.omitted()
+                    + " deletions. Specify a deeper PATH, or use --before.");
+            return Main.EXIT_FINDINGS;
+        }
+        return Main.EXIT_NORMAL;
     }
 
     private int undelete(ZnodeSession session, @Nullable Moment limit, long pauseMillis, PrintWriter out)
