@@ -7,6 +7,7 @@ import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -28,13 +29,19 @@ record DataLocation(String text, Config config) {
     private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
 
     /**
-     * @param text the path of a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the default storage is
-     *     the one with the newest data there
+     * @param text {@code [STORAGE:]FILE} for a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the
+     *     default storage is the configured one, or the one with the newest data in the directories
      */
     static DataLocation parse(String text, Main main) {
         Matcher form = FORM.matcher(ofDirectories(text));
         if (!form.matches() || hasRoot(form.group())) {
             return new DataLocation(text, Config.read(List.of(text), main.properties()));
+        }
+        if (form.group(3) == null && Files.isRegularFile(Path.of(form.group(2)))) {
+            DataLocation configured = new DataLocation(text, Config.read(List.of(form.group(2)), main.properties()));
+            return configured.storage().equals(form.group(1))
+                    ? configured
+                    : configured.withStorage(text, form.group(1));
         }
         Config.Builder builder =
                 Config.builder().set("plugin.storage", form.group(1)).dataDir(Path.of(form.group(2)));
@@ -42,6 +49,17 @@ record DataLocation(String text, Config config) {
             builder.set("dataLogDir", Path.of(form.group(3)).toAbsolutePath());
         }
         return new DataLocation(text, builder.build());
+    }
+
+    /** Returns the location of a storage with its default settings in the same directories. */
+    private DataLocation withStorage(String name, String storage) {
+        return new DataLocation(
+                name,
+                Config.builder()
+                        .set("plugin.storage", storage)
+                        .dataDir(config.dataDir())
+                        .set("dataLogDir", config.dataLogDir().toAbsolutePath())
+                        .build());
     }
 
     /** Returns whether a text that looks like {@code STORAGE:DATADIR} starts with a Windows drive letter instead. */
@@ -231,8 +249,20 @@ record DataLocation(String text, Config config) {
             storage.close();
             newcomers.removeEmpty();
             newcomers.giveToOwners();
+            if (e instanceof StorageException && omitsLogDirectory()) {
+                throw new ToolException(text + " was written with a separate dataLogDir. Specify " + storage()
+                        + ":PATH/zoo.cfg, or " + storage() + ":" + config.dataDir() + ",DATALOGDIR");
+            }
             throw e;
         }
+    }
+
+    /** Returns whether only a data directory was given, although its storage has recorded a log elsewhere. */
+    private boolean omitsLogDirectory() {
+        return isDirectory(text.replaceFirst("^" + Pattern.quote(storage() + ":"), ""))
+                && paths().stream().anyMatch(path -> Files.exists(path.resolve("dataLogDir")))
+                && files().stream()
+                        .noneMatch(file -> String.valueOf(file.getFileName()).startsWith("log."));
     }
 
     /**

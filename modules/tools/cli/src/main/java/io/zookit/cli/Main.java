@@ -78,7 +78,7 @@ public final class Main {
     static final int EXIT_NO_DATA_ACCESS = 3;
 
     /** The help text of a data location parameter. */
-    static final String PLACE = "a zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
+    static final String PLACE = "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
 
     /** The system property in which the scripts pass the plugin directory. */
     private static final String PLUGINS_PROPERTY = "zookit.plugins";

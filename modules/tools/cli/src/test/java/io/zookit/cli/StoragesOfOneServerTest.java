@@ -32,8 +32,10 @@ final class StoragesOfOneServerTest {
 
     private final Main tools = new Main(Map.of());
 
+    private String file = "";
+
     private String place(String storage) {
-        return storage + ":" + directory;
+        return storage + ":" + directory.resolve(file);
     }
 
     private String run(int exitCode, String... arguments) {
@@ -171,5 +173,23 @@ final class StoragesOfOneServerTest {
         run(0, "convert", place("files"), place("mapdb"));
         assertEquals(List.of(), refusals("mapdb"));
         assertTrue(lost.toFile().setReadable(true, true) && lost.toFile().setExecutable(true, true));
+    }
+
+    @Test
+    void aConfigurationFileSuppliesTheLogDirectoryOfBothStorages() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path log = Files.createDirectory(directory.resolve("log"));
+        file = "zoo.cfg";
+        Files.write(directory.resolve(file), List.of("dataDir=" + data, "dataLogDir=" + log, "clientPort=0"));
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        serve("mapdb", 6, 9, 2 * MINUTE);
+
+        String refusal = run(3, "convert", "--set-aside", "mapdb:" + data, "files:" + data);
+        assertTrue(refusal.contains("Specify mapdb:PATH/zoo.cfg"), refusal);
+        assertTrue(
+                run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("9 sessions"));
+        assertTrue(Files.notExists(log.resolve("version-2/log.1")), "the outdated log is set aside");
+        assertEquals(List.of(), refusals("files"));
     }
 }
