@@ -2,19 +2,15 @@ package io.zookit.cli;
 
 import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
-import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.status.SocketNetwork;
 import io.zookit.wire.ForcedOrigin;
-import io.zookit.wire.PropertiesText;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -46,11 +42,9 @@ final class ForceQuorumCommand extends RebuildCommand {
         SocketNetwork network = new SocketNetwork(null, EnsembleCommand.PROBE_MILLIS);
         survivor.requireAlone(network);
         String line = survivor.self().withVote(true).toString();
-        String config = configWith(line);
-        if (!Files.isWritable(file)) {
-            throw EnsembleAccess.refusal(file + " is not writable. Nothing was changed. Run this command on a writable"
-                    + " copy, and start the server with the rewritten copy.");
-        }
+
+        ForcedConfiguration config = new ForcedConfiguration(file, data.config(), survivor.self());
+        config.describe(out());
         if (isDryRun()) {
             return Main.EXIT_NORMAL;
         }
@@ -61,8 +55,9 @@ final class ForceQuorumCommand extends RebuildCommand {
         survivor.requireAlone(network);
         stored.requireUnchanged(data, main());
         int exitCode = force(data, stored, epoch, line, config);
-        out().println("Server " + survivor.self().id()
-                + " is now the only voter. Start it, then add members with empty data directories.");
+        out().println("Server " + survivor.self().id() + " is now the only voter. "
+                + (config.needsInstallation() ? "Install the configuration and start it" : "Start it")
+                + ", then add members with empty data directories.");
         return exitCode;
     }
 
@@ -85,29 +80,11 @@ final class ForceQuorumCommand extends RebuildCommand {
         out.flush();
     }
 
-    /** Returns the text of the configuration file with one server line in place of the membership. */
-    private String configWith(String line) throws IOException {
-        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-        if (text.indexOf('\0') >= 0) {
-            throw new ToolException(file + " is encoded in UTF-16. Save it as plain text");
-        }
-        return PropertiesText.logicalLines(text.replaceFirst("^\u00ef\u00bb\u00bf", "")).stream()
-                        .filter(each -> !PropertiesText.isMembershipKey(PropertiesText.key(each))
-                                && !PropertiesText.key(each).equals("standaloneEnabled"))
-                        .collect(Collectors.joining())
-                + "standaloneEnabled=false\n" + line + "\n";
-    }
-
-    /** Replaces the data first. The server cannot serve without the other voters until the configuration is replaced too. */
-    private int force(DataLocation data, ReadableData stored, int epoch, String line, String config)
+    /** Replaces the data first, so that the old data is never served with the new membership. */
+    private int force(DataLocation data, ReadableData stored, int epoch, String line, ForcedConfiguration config)
             throws IOException {
         long nowMillis = System.currentTimeMillis();
-        Path keptConfig = file.resolveSibling(file.getFileName() + SetAsideDirectories.suffix(nowMillis));
-        try {
-            Files.copy(file, keptConfig, StandardCopyOption.COPY_ATTRIBUTES);
-        } catch (IOException failure) {
-            throw new ToolException("Cannot keep a copy of " + file + ": " + failure + ". Nothing was changed");
-        }
+        Optional<Path> copy = config.prepare(nowMillis);
         long origin = ForcedOrigin.of(epoch, new SecureRandom().nextLong());
         Map<String, String> values = Map.of(
                 StoredValues.ACCEPTED_EPOCH,
@@ -119,13 +96,7 @@ final class ForceQuorumCommand extends RebuildCommand {
                 StoredValues.MEMBERSHIP,
                 line + "\nversion=" + Long.toHexString(Zxid.of(epoch, 0)));
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);
-        out().println("The old configuration is kept in " + keptConfig + ".");
-        Files.writeString(
-                file,
-                config,
-                StandardCharsets.ISO_8859_1,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-        return exitCode;
+        config.apply(copy, out());
+        return config.needsInstallation() ? Main.EXIT_FINDINGS : exitCode;
     }
 }
