@@ -17,6 +17,10 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-backup</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-client</artifactId>
         </dependency>
         <dependency>

@@ -1,6 +1,6 @@
 /** Backup and restore of a running ensemble. */
 module io.zookit.backup {
-    requires io.zookit.client;
+    requires transitive io.zookit.client;
     requires io.zookit.spi;
     requires io.zookit.subtree;
     requires io.zookit.wire;

@@ -24,7 +24,8 @@ public final class ProbeException extends Exception {
         this.kind = kind;
     }
 
-    Kind kind() {
+    /** Returns the step that failed. */
+    public Kind kind() {
         return kind;
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
+import io.zookit.client.SecureSockets;
 import io.zookit.client.SessionState;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The servers to connect to, and the credentials to use.
@@ -18,6 +21,9 @@ import java.util.function.Consumer;
  * @param properties TLS and SASL settings, under the names of Apache ZooKeeper's system properties
  */
 public record Connection(String servers, List<Credentials> credentials, Map<String, String> properties) {
+    /** The environment variable for credentials, which keeps them out of the process list. */
+    public static final String AUTH_VARIABLE = "ZK_AUTH";
+
     static final String REFUSED = "Authentication failed: the server rejected the credentials.";
     /** The reason why a server with {@code enforce.auth.enabled} closes the session. */
     static final String REQUIRED = "The server requires authentication. Provide credentials for a scheme in its"
@@ -33,6 +39,32 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
     /** A connection without TLS. */
     public Connection(String servers, List<Credentials> credentials) {
         this(servers, credentials, Map.of());
+    }
+
+    /**
+     * Returns the connection of a command line. Without credentials, it uses the property {@link #AUTH_VARIABLE}.
+     *
+     * @throws IllegalArgumentException if the connect string or the credentials are malformed
+     */
+    public static Connection of(String servers, List<String> credentials, Map<String, String> properties) {
+        String inherited = properties.get(AUTH_VARIABLE);
+        List<String> given = credentials.isEmpty() && inherited != null ? List.of(inherited) : credentials;
+        return new Connection(servers, given.stream().map(Credentials::parse).toList(), properties);
+    }
+
+    /** Returns whether client properties enable TLS. */
+    public static boolean isSecure(Map<String, String> properties) {
+        return Boolean.parseBoolean(
+                properties.getOrDefault("zookeeper.client.secure", "").strip());
+    }
+
+    /**
+     * Returns the TLS sockets for four-letter commands, or {@code null} for plaintext.
+     *
+     * @throws IllegalArgumentException if a TLS property is invalid
+     */
+    public @Nullable SSLSocketFactory secureSockets() {
+        return isSecure(properties) ? SecureSockets.of(properties) : null;
     }
 
     /** A scheme and its secret, such as {@code digest} and {@code user:password}. */
@@ -90,13 +122,17 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
 
     /** Starts connecting. */
     Client open(Consumer<SessionState> listener) {
+        return open(ClientOptions.of(servers).withStateListener(listener));
+    }
+
+    /** Starts an administrative session with the servers in the options, using these credentials and properties. */
+    public Client open(ClientOptions options) {
         Map<String, String> settings = new HashMap<>(properties);
         // A drained member accepts only administrative sessions.
         settings.putIfAbsent(ClientOptions.ADMINISTRATIVE, "true");
-        Client client = Client.connect(
-                ClientOptions.of(servers).withStateListener(listener).withProperties(settings));
+        Client client = Client.connect(options.withProperties(settings));
         for (Credentials each : credentials) {
-            // A rejection ends the session, which the listener observes.
+            // A rejection ends the session, so the next request fails.
             var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));
         }
         return client;

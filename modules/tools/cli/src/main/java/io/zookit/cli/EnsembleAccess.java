@@ -5,7 +5,6 @@ import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
-import io.zookit.client.SecureSockets;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
@@ -17,7 +16,6 @@ import io.zookit.status.WriteCheck;
 import io.zookit.wire.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,12 +64,7 @@ final class EnsembleAccess {
         this.servers = Endpoint.parseAll(connection.servers());
         this.probeMillis = probeMillis;
         this.lookupLifetime = lookupLifetime;
-        boolean secure = Boolean.parseBoolean(connection
-                .properties()
-                .getOrDefault("zookeeper.client.secure", "")
-                .strip());
-        SocketNetwork network =
-                new SocketNetwork(secure ? SecureSockets.of(connection.properties()) : null, probeMillis);
+        SocketNetwork network = new SocketNetwork(connection.secureSockets(), probeMillis);
         this.collector = new StatusCollector(
                 network, this::identify, new NamedThreads("tool", "status"), System::currentTimeMillis);
     }
@@ -160,19 +153,11 @@ final class EnsembleAccess {
     }
 
     private Client connect(List<Endpoint> candidates, Consumer<String> rejected) {
-        Map<String, String> properties = new HashMap<>(connection.properties());
-        properties.put(ClientOptions.ADMINISTRATIVE, "true");
+
         String connectString = candidates.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        Client client = Client.connect(ClientOptions.of(connectString)
+        return connection.open(ClientOptions.of(connectString)
                 .withSessionTimeout(SESSION_TIMEOUT)
-                .withTroubleListener(rejected)
-                .withProperties(properties));
-        for (Connection.Credentials each : connection.credentials()) {
-            // Do not wait for the result. Rejected credentials end the session, so the next request reports the
-            // failure.
-            var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));
-        }
-        return client;
+                .withTroubleListener(rejected));
     }
 
     private Optional<MembershipLookup.Identity> identify(Endpoint server) {

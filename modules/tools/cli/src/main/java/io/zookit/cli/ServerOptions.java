@@ -10,8 +10,7 @@ import picocli.CommandLine.ParameterException;
 
 /** The authentication options of commands that connect to a running server. */
 final class ServerOptions {
-    /** The environment variable for credentials, which keeps them out of the process list. */
-    static final String ENVIRONMENT = "ZK_AUTH";
+    static final String ENVIRONMENT = Connection.AUTH_VARIABLE;
 
     @Option(
             names = "--auth",
@@ -22,13 +21,8 @@ final class ServerOptions {
 
     /** Returns the connection settings for a connect string. */
     Connection connection(String servers, Map<String, String> properties, CommandLine line) {
-        List<String> given = credentials;
-        if (given.isEmpty() && properties.containsKey(ENVIRONMENT)) {
-            given = List.of(properties.getOrDefault(ENVIRONMENT, ""));
-        }
         try {
-            return new Connection(
-                    servers, given.stream().map(Connection.Credentials::parse).toList(), properties);
+            return Connection.of(servers, credentials, properties);
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(line, String.valueOf(wrong.getMessage()));
         }

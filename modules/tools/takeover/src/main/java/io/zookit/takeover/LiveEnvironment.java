@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.backup.Connection;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
@@ -38,22 +39,34 @@ final class LiveEnvironment implements Environment {
     /** The key of an operator command: an action on a kind of server. */
     record Purpose(Action action, ServerKind kind) {}
 
+    private final Connection connection;
+    private final SocketNetwork network;
     private final Map<Purpose, String> commands;
     private final long timeoutMillis;
     private final PrintStream output;
     private final Optional<BufferedReader> answers;
     /** The members that have rejected {@code srvr}. Each is reported once. */
     private final Set<Endpoint> refusing = new HashSet<>();
+    /** The members that have rejected a TLS connection. Each is reported once. */
+    private final Set<Endpoint> rejecting = new HashSet<>();
+
     /** The members whose membership could not be read. Each is reported once. */
     private final Set<Endpoint> reticent = new HashSet<>();
 
     /**
+     * @param connection the credentials and TLS settings for all members
      * @param commands the shell command for each purpose; {@code ZK_HOST} and {@code ZK_PORT} identify the member
      * @param timeoutMillis the timeout of a command
      * @param answers the operator's input, or empty to run without prompts
      */
     LiveEnvironment(
-            Map<Purpose, String> commands, long timeoutMillis, PrintStream output, Optional<BufferedReader> answers) {
+            Connection connection,
+            Map<Purpose, String> commands,
+            long timeoutMillis,
+            PrintStream output,
+            Optional<BufferedReader> answers) {
+        this.connection = connection;
+        this.network = new SocketNetwork(connection.secureSockets(), ANSWER_MILLIS);
         this.commands = Map.copyOf(commands);
         this.timeoutMillis = timeoutMillis;
         this.output = output;
@@ -63,14 +76,18 @@ final class LiveEnvironment implements Environment {
     @Override
     public Optional<MemberStatus> status(Endpoint address) {
         try {
-            String answer = new SocketNetwork(null, ANSWER_MILLIS).request(address, "srvr");
+            String answer = network.request(address, "srvr");
             if (answer.contains(REFUSED) && refusing.add(address)) {
                 print("note: " + address
                         + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
             return MemberStatus.parse(answer);
-        } catch (ProbeException doesNotServe) {
+        } catch (ProbeException failure) {
+            if (network.isSecure() && failure.kind() == ProbeException.Kind.REJECTED && rejecting.add(address)) {
+                print("note: " + address + " rejected the query (" + failure.getMessage()
+                        + "). If this persists, check the TLS settings in CLIENT_JVMFLAGS.");
+            }
             return Optional.empty();
         }
     }
@@ -84,7 +101,7 @@ final class LiveEnvironment implements Environment {
     public Optional<MemberIdentity> members(Endpoint address) {
         ClientOptions options =
                 ClientOptions.of(address.toString()).withSessionTimeout(Duration.ofMillis(2L * ANSWER_MILLIS));
-        try (Client client = Client.connect(options)) {
+        try (Client client = connection.open(options)) {
             Data configuration = client.get(CONFIGURATION, null).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
             byte[] bytes = configuration.bytes();
             return MemberIdentity.of(

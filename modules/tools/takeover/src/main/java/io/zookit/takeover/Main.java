@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.backup.Connection;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.takeover.LiveEnvironment.Purpose;
 import io.zookit.wire.Endpoint;
@@ -40,10 +41,14 @@ public final class Main {
     /** Runs the command and exits with 0 on success, 1 if the migration is incomplete, or 2 for invalid arguments. */
     public static void main(String[] words) {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-        System.exit(execute(words, System.out, input));
+        Map<String, String> properties = new HashMap<>();
+        System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
+        Optional.ofNullable(System.getenv(Connection.AUTH_VARIABLE))
+                .ifPresent(value -> properties.put(Connection.AUTH_VARIABLE, value));
+        System.exit(execute(words, properties, System.out, input));
     }
 
-    static int execute(String[] words, PrintStream output, BufferedReader input) {
+    static int execute(String[] words, Map<String, String> properties, PrintStream output, BufferedReader input) {
         CommandLine line = new CommandLine(specification());
         try {
             ParseResult parsed = line.parseArgs(words);
@@ -51,14 +56,15 @@ public final class Main {
                 line.usage(output);
                 return EXIT_NORMAL;
             }
-            return run(parsed, output, input);
+            return run(parsed, properties, output, input);
         } catch (ParameterException | IllegalArgumentException notUnderstood) {
             output.println(notUnderstood.getMessage());
             return EXIT_INVALID;
         }
     }
 
-    private static int run(ParseResult parsed, PrintStream output, BufferedReader input) {
+    private static int run(
+            ParseResult parsed, Map<String, String> properties, PrintStream output, BufferedReader input) {
         List<Endpoint> addresses = new ArrayList<>();
         for (String member : parsed.matchedPositionalValue(0, "").split(",", -1)) {
             addresses.add(Endpoint.of(member.strip()));
@@ -77,8 +83,10 @@ public final class Main {
         checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
         boolean interactive = !parsed.hasMatchedOption("--yes");
         long timeoutMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", TIMEOUT_SECONDS));
+        Connection connection = Connection.of(
+                addresses.get(0).toString(), parsed.matchedOptionValue("--auth", List.<String>of()), properties);
         Environment environment = new LiveEnvironment(
-                commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
+                connection, commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
         Takeover takeover = new Takeover(addresses, environment, timeoutMillis);
         ServerKind target = parsed.hasMatchedOption("--back") ? ServerKind.APACHE : ServerKind.ZOOKIT;
         boolean canExchange = exchangeCommands == COMMANDS.size();
@@ -121,6 +129,7 @@ public final class Main {
                         "Migrates a running Apache ZooKeeper ensemble to Zookit, one member at a time, while the ensemble"
                                 + " keeps serving clients.",
                         "Without the stop and start commands, only prints the plan.",
+                        "For TLS or SASL, pass the same CLIENT_JVMFLAGS as to zkCli.sh.",
                         "Each COMMAND runs locally in sh, with the member's address in ZK_HOST and ZK_PORT:",
                         "  --stop-apache 'ssh \"$ZK_HOST\" sudo systemctl stop zookeeper'")
                 .footer("Exit codes: 0 all members migrated, 1 migration incomplete, 2 invalid arguments.");
@@ -141,6 +150,14 @@ public final class Main {
         command.addOption(text("--start-zookit", "Starts Zookit on a member, with the existing data."));
         command.addOption(text("--stop-zookit", "Stops Zookit on a member, for a rollback."));
         command.addOption(text("--start-apache", "Starts Apache ZooKeeper on a member, for a rollback."));
+        command.addOption(OptionSpec.builder("--auth")
+                .arity("1")
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .paramLabel("SCHEME:SECRET")
+                .description("Credentials for reading the membership; repeatable. Default: the environment variable "
+                        + Connection.AUTH_VARIABLE + ".")
+                .build());
         command.addOption(OptionSpec.builder("--back")
                 .arity("0")
                 .type(boolean.class)

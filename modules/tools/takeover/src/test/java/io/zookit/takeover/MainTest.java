@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MainTest {
@@ -26,6 +27,7 @@ class MainTest {
     private int execute(String answers, String[] words) {
         return Main.execute(
                 words,
+                Map.of(),
                 new PrintStream(printed, true, StandardCharsets.UTF_8),
                 new BufferedReader(new StringReader(answers)));
     }
