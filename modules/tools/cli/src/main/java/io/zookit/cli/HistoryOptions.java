@@ -1,7 +1,6 @@
 package io.zookit.cli;
 
 import io.zookit.config.Config;
-import io.zookit.config.Ensemble;
 import io.zookit.history.History;
 import io.zookit.history.HistoryText;
 import io.zookit.history.IndexDirectory;
@@ -128,16 +127,13 @@ final class HistoryOptions {
                     "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
                     Main.EXIT_INVALID);
         }
-        Ensemble.ClientAddress address = config.clientAddress(config.serverId().orElse(0));
-        if (address.port() == 0) {
-            throw new ToolException("Specify the running servers with --server HOST:PORT.", Main.EXIT_INVALID);
-        }
-        return connectString(address);
-    }
-
-    /** Returns the address at which a tool on the same machine reaches a client port. */
-    static String connectString(Ensemble.ClientAddress address) {
-        String host = address.host().matches("[0.:\\[\\]]+") ? "localhost" : address.host();
-        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + address.port();
+        return LocalAddress.secure(config, tools.properties())
+                .or(() -> LocalAddress.plaintext(config))
+                .orElseThrow(() -> new ToolException(
+                        "Specify the running servers with --server HOST:PORT"
+                                + (config.secureClientPort().isPresent()
+                                        ? ", or the TLS settings in CLIENT_JVMFLAGS."
+                                        : "."),
+                        Main.EXIT_INVALID));
     }
 }

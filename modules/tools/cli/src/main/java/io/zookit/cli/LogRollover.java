@@ -3,7 +3,6 @@ package io.zookit.cli;
 import io.zookit.backup.BackupException;
 import io.zookit.backup.Connection;
 import io.zookit.backup.RestoreTarget;
-import io.zookit.config.Config;
 import io.zookit.kernel.StoredData;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Write;
@@ -27,13 +26,6 @@ final class LogRollover {
                 .filter(file -> file.resolveSibling("").endsWith("version-2")
                         && file.getFileName().toString().startsWith("log."))
                 .max(Comparator.comparingLong(StoredData::zxidOf));
-    }
-
-    /** Returns the address of the plaintext client port, if the configuration has one. */
-    static Optional<String> plaintextAddress(Config config) {
-        return Optional.of(config.clientAddress(config.serverId().orElse(0)))
-                .filter(address -> address.port() != 0)
-                .map(HistoryOptions::connectString);
     }
 
     /** Sends deletes that the server logs and rejects. Returns the reason for a failure, or empty on success. */

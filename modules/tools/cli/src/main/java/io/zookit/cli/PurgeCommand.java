@@ -57,7 +57,7 @@ final class PurgeCommand extends DataCommand {
             names = "--server",
             paramLabel = "HOST:PORT",
             description = "Where --reclaim connects to make the files storage begin a new log file (default: the"
-                    + " plaintext client port in the zoo.cfg).")
+                    + " client port in the zoo.cfg).")
     private @Nullable String server;
 
     @Mixin
@@ -139,12 +139,16 @@ final class PurgeCommand extends DataCommand {
     }
 
     private Optional<Connection> connection(DataLocation data, Main tools) {
+        Optional<String> plaintext = LocalAddress.plaintext(data.config());
         return Optional.ofNullable(server)
-                .or(() -> LogRollover.plaintextAddress(data.config()))
+                .or(() -> plaintext)
+                .or(() -> LocalAddress.secure(data.config(), tools.properties()))
                 .map(address -> credentials.connection(
                         address, tools.properties(), Console.require(command).commandLine()))
                 // The user's TLS settings do not apply to the plaintext port.
-                .map(given -> server != null ? given : new Connection(given.servers(), given.credentials()));
+                .map(given -> server != null || plaintext.isEmpty()
+                        ? given
+                        : new Connection(given.servers(), given.credentials()));
     }
 
     private int retained() {
