@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,8 +71,8 @@ final class DataDirectories {
      */
     private static void validate(Config config, Path directory) {
         if (!Files.isDirectory(directory)) {
-            throw new DataDirectoryException(directory.toAbsolutePath()
-                    + " does not exist, and datadir.autocreate=false. Create the directory, or correct dataDir.");
+            throw new DataDirectoryException(
+                    directory.toAbsolutePath() + " does not exist, and datadir.autocreate=false. " + remedy(config));
         }
         if (!Files.isWritable(directory)) {
             throw new DataDirectoryException(directory.toAbsolutePath()
@@ -82,10 +83,21 @@ final class DataDirectories {
                 && !holdsFolders(directory)
                 && !Files.exists(directory.resolve(StorageOwnership.FILE))) {
             throw new DataDirectoryException(directory.toAbsolutePath()
-                    + " contains no storage directory, and datadir.autocreate=false. The volume may not be mounted. Mount"
-                    + " the volume, or correct dataDir; for a new server run bin/zkServer-initialize.sh, or start once"
-                    + " without datadir.autocreate=false.");
+                    + " contains no storage directory, and datadir.autocreate=false. The volume may not be mounted. "
+                    + remedy(config));
         }
+    }
+
+    /** Does not suggest zkServer-initialize.sh to a member, which could then vote although it has lost its data. */
+    private static String remedy(Config config) {
+        String folders = Stream.of(config.dataDir(), config.dataLogDir())
+                .distinct()
+                .map(directory -> " \"" + directory.toAbsolutePath().resolve(APACHE_DATA) + "\"")
+                .collect(Collectors.joining());
+        return "Mount the volume, or correct dataDir or dataLogDir. "
+                + (config.ensemble().members().isEmpty()
+                        ? "For a new server, run bin/zkServer-initialize.sh."
+                        : "To start this member without data, run: mkdir -p" + folders);
     }
 
     private static void validateCreatable(Path directory) {

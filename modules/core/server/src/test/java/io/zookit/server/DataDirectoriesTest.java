@@ -64,4 +64,19 @@ class DataDirectoriesTest {
         assertDoesNotThrow(
                 () -> DataDirectories.prepare(config().set("dataLogDir", log).build()));
     }
+
+    @Test
+    void aMemberIsNotAdvisedToVoteWithoutData() throws IOException {
+        Files.writeString(volume.resolve("myid"), "1");
+        Config member = config().set("initLimit", 10)
+                .set("syncLimit", 5)
+                .set("server.1", "127.0.0.1:1:2")
+                .set("server.2", "127.0.0.1:3:4")
+                .build();
+        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.prepare(member))
+                .getMessage();
+        assertTrue(
+                reason.endsWith("mkdir -p \"" + volume.resolve("version-2") + "\"") && !reason.contains("initialize"),
+                reason);
+    }
 }
