@@ -10,7 +10,9 @@ import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,6 +30,12 @@ final class RecoverCommand extends LiveRestoreCommand {
 
     @Option(names = "--at", paramLabel = "MOMENT", description = "The state to restore.")
     private @Nullable String at;
+
+    @Option(
+            names = "--before",
+            paramLabel = "MOMENT",
+            description = "Instead of --at: the state just before this moment, such as the zxid of a mistake.")
+    private @Nullable String before;
 
     @Option(
             names = "--deleted-since",
@@ -58,9 +66,11 @@ final class RecoverCommand extends LiveRestoreCommand {
         if (versionMargin < 0) {
             throw new ToolException("--version-margin must not be negative.", Main.EXIT_INVALID);
         }
-        if ((at == null) == (deletedSince == null) || (at == null && deleteNewer)) {
+        if (Stream.of(at, before, deletedSince).filter(Objects::nonNull).count() != 1
+                || (deletedSince != null && deleteNewer)) {
             throw new ToolException(
-                    "Specify either --at or --deleted-since. --delete-newer requires --at.", Main.EXIT_INVALID);
+                    "Specify one of --at, --before and --deleted-since. --delete-newer excludes --deleted-since.",
+                    Main.EXIT_INVALID);
         }
         Moment since = pastMoment(deletedSince);
         if (since != null) {
@@ -70,7 +80,8 @@ final class RecoverCommand extends LiveRestoreCommand {
                 return restore(session, deleted, lag, SubtreeRecovery.Mode.CREATE_MISSING, versionMargin, out);
             });
         }
-        Moment moment = pastMoment(at);
+        Moment mistake = pastMoment(before);
+        Moment moment = mistake == null ? pastMoment(at) : mistake.previous();
         return connected(session -> recover(session, moment, out));
     }
 

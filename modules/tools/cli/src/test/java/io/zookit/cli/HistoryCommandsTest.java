@@ -1,11 +1,12 @@
 package io.zookit.cli;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.backup.BackupReader;
+import io.zookit.history.Moment;
 import io.zookit.model.Acl;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
@@ -129,51 +130,69 @@ final class HistoryCommandsTest {
         assertTrue(run(1, "log", cutShort).contains("file header is truncated"));
     }
 
+    private void loseSettings() {
+        List.of("/app", "/app/jobs", "/app/settings", "/app/settings/a").forEach(path -> log.create(path, ""));
+        log.delete("/app/settings/a");
+        log.delete("/app/settings");
+        log.session = 0x99;
+    }
 
-private void loseSettings() {
-List.of("/app", "/app/jobs", "/app/settings", "/app/settings/a").forEach(path -> log.create(path, ""));
-log.delete("/app/settings/a");
-log.delete("/app/settings");
-log.session = 0x99;
-}
+    @Test
+    void aBusyQueueDoesNotHideALostSubtree() {
+        loseSettings();
+        for (int job = 0; job < 10_100; job++) {
+            log.create("/app/jobs/" + job, "");
+            // One worker also produces jobs, so each of its deletes is a deletion. The other makes one long series.
+            log.session = job % 200 == 0 ? 0x77 : 0x99;
+            log.delete("/app/jobs/" + job);
+            log.session = 0x99;
+        }
+        List<String> lines = run(0, "undelete", "--list").lines().toList();
+        assertEquals(5, lines.size(), lines::toString);
+        assertTrue(lines.get(0).endsWith(" 2 znodes /app/settings"), lines::toString);
+        assertTrue(lines.get(1).endsWith(" 51 znodes /app/jobs"), lines::toString);
+        assertTrue(lines.get(3).startsWith("10048 more deletions of 10048 znodes below /app/jobs"), lines::toString);
+        assertTrue(run(1, "undelete", "--list", "--ungrouped").contains("lacks 51 deletions"));
 
-@Test
-void aBusyQueueDoesNotHideALostSubtree() {
-loseSettings();
-for (int job = 0; job < 10_100; job++) {
-log.create("/app/jobs/" + job, "");
-// One worker also produces jobs, so each of its deletes is a deletion. The other makes one long series.
-log.session = job % 200 == 0 ? 0x77 : 0x99;
-log.delete("/app/jobs/" + job);
-log.session = 0x99;
-}
-List<String> lines = run(0, "undelete", "--list").lines().toList();
-assertEquals(5, lines.size(), lines::toString);
-assertTrue(lines.get(0).endsWith(" 2 znodes /app/settings"), lines::toString);
-assertTrue(lines.get(1).endsWith(" 51 znodes /app/jobs"), lines::toString);
-assertTrue(lines.get(3).startsWith("10048 more deletions of 10048 znodes below /app/jobs"), lines::toString);
-assertTrue(run(1, "undelete", "--list", "--ungrouped").contains("lacks 51 deletions"));
+        long longSeries = Long.decode(lines.get(1).split(" ", -1)[2]);
+        assertEquals(
+                51,
+                log.history().deletion("/app", longSeries, 10_000).deletion().znodes());
+        String advice = assertThrows(RuntimeException.class, () -> log.history().lastDeletion("/app", null, 10_000))
+                .getMessage();
+        assertTrue(advice.endsWith("undelete --list /app") && !advice.contains("--deleted-since"), advice);
+        log.delete("/app/jobs");
+        log.delete("/app");
+        String notes = log.history().lastDeletion("/app", null, 10_000).notes().toString();
+        assertTrue(notes.contains("finished jobs") && !notes.contains("--deleted-since"), notes);
+    }
 
-long longSeries = Long.decode(lines.get(1).split(" ", -1)[2]);
-assertEquals(51, log.history().deletion("/app", longSeries, 10_000).deletion().znodes());
-String advice = assertThrows(RuntimeException.class, () -> log.history().lastDeletion("/app", null, 10_000)).getMessage();
-assertTrue(advice.endsWith("undelete --list /app") && !advice.contains("--deleted-since"), advice);
-log.delete("/app/jobs");
-log.delete("/app");
-String notes = log.history().lastDeletion("/app", null, 10_000).notes().toString();
-assertTrue(notes.contains("finished jobs") && !notes.contains("--deleted-since"), notes);
-}
+    @Test
+    void aTruncatedListKeepsTheLostSubtreeAndIsReported() {
+        loseSettings();
+        for (int job = 0; job < 10_010; job++) {
+            log.create("/app/jobs/" + job, "");
+            log.create("/app/jobs/" + job + "/claim", "");
+            log.delete("/app/jobs/" + job + "/claim");
+        }
+        String text = run(1, "undelete", "--list");
+        assertTrue(text.lines().findFirst().orElseThrow().endsWith("/app/settings"));
+        assertTrue(text.contains("lacks 11 deletions"));
+    }
 
-@Test
-void aTruncatedListKeepsTheLostSubtreeAndIsReported() {
-loseSettings();
-for (int job = 0; job < 10_010; job++) {
-log.create("/app/jobs/" + job, "");
-log.create("/app/jobs/" + job + "/claim", "");
-log.delete("/app/jobs/" + job + "/claim");
-}
-String text = run(1, "undelete", "--list");
-assertTrue(text.lines().findFirst().orElseThrow().endsWith("/app/settings"));
-assertTrue(text.contains("lacks 11 deletions"));
-}
+    @Test
+    void theStateBeforeTheFirstZxidOfAnEpochIsTheLastOfThePreviousOne() {
+        long good = log.create("/app", "good");
+        log.beginEpoch();
+        Moment mistake = Moment.ofZxid(log.set("/app", "bad"));
+        assertEquals(
+                good,
+                log.history()
+                        .read("/app", true, mistake.previous())
+                        .znodes()
+                        .get("/app")
+                        .stat()
+                        .mzxid());
+        assertTrue(run(2, "recover", "/app", "--at", "1m", "--before", "1m").contains("one of"));
+    }
 }
