@@ -342,7 +342,7 @@
                                 </copy>
                                 <chmod dir="${distribution.directory}" includes="bin/*.sh,image/*.sh" perm="0755"/>
                                 <copy todir="${distribution.directory}">
-                                    <fileset dir=".." includes="conf/logback.xml,conf/zoo_sample.cfg,docs/**,LICENSE,NOTICE,README.md,SECURITY.md,ARCHITECTURE.md,CHANGELOG.md" excludes="docs/examples/target/**"/>
+                                    <fileset dir=".." includes="conf/logback.xml,conf/zoo_sample.cfg,conf/zoo_production.cfg,docs/**,LICENSE,NOTICE,README.md,SECURITY.md,ARCHITECTURE.md,CHANGELOG.md" excludes="docs/examples/target/**"/>
                                     <!-- The deployment files that the docs refer to. Image and package build scripts stay in the
                                          source tree. -->
                                     <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/*.service"/>

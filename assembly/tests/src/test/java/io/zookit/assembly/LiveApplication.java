@@ -11,27 +11,40 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 
-/** A client that keeps creating protected znodes at a low rate, and remembers those that were acknowledged. */
+/** A client that keeps creating protected znodes, and remembers those that were acknowledged. It also runs a work queue. */
 final class LiveApplication {
     private static final long INTERVAL_MILLIS = 100;
+    private static final int JOBS_PER_INTERVAL = 2;
 
     private final Client client;
     private final String home;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private long jobs;
 
-    LiveApplication(String servers, String home) throws Exception {
-        this.client = connect(servers);
+    LiveApplication(Client client, String home) throws Exception {
+        this.client = client;
         this.home = home;
         client.zk().create(home, null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        client.zk().create(home + "/queue", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        timer.scheduleWithFixedDelay(this::runJobs, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(this::write, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Opens a session with the application's credentials. */
-    static Client connect(String servers) throws Exception {
-        Client client = Client.connect(servers, Ledger.SESSION_TIMEOUT_MILLIS);
-        client.zk().addAuthInfo("digest", Client.bytes("app:password"));
-        return client;
+    private void runJobs() {
+        for (int i = 0; i < JOBS_PER_INTERVAL; i++) {
+            // Jobs may fail during an incident. Only the znodes of write() are checked.
+            String job = home + "/queue/job-" + jobs++;
+            client.zk()
+                    .create(
+                            job,
+                            null,
+                            ZooDefs.Ids.CREATOR_ALL_ACL,
+                            CreateMode.PERSISTENT,
+                            (code, path, context, name) -> {},
+                            null);
+            client.zk().delete(job, -1, (code, path, context) -> {}, null);
+        }
     }
 
     private void write() {

@@ -1,26 +1,16 @@
 package io.zookit.assembly;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -32,45 +22,34 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Causes each incident of {@code docs/runbook.md} in one ensemble, and resolves it with the commands of that page.
- * ACLs protect every znode, including the root, and an application keeps writing.
+ * Causes each incident of {@code docs/runbook.md} in a {@link ProductionEnsemble}, and resolves it with the commands of
+ * that page. Also runs the routine procedures of the manual. An application keeps writing.
  */
-@Timeout(900)
+@Timeout(1_500)
 class RunbookIT {
-    private static final Pattern PART =
-            Pattern.compile("^#+ (.*?)$|^```sh\n(.*?)^```", Pattern.MULTILINE | Pattern.DOTALL);
-    private static final List<Integer> IDS = List.of(1, 2, 3);
 
     @TempDir
     Path directory = Path.of("");
 
-    /** The command blocks that have not been run yet, by section. */
-    private final Map<String, Deque<String>> blocks = new LinkedHashMap<>();
-
-    private final Map<String, String> variables = new HashMap<>();
-    private final int securePort = Server.freePort();
-    private Ensemble layout;
+    private Manual manual;
+    private ProductionEnsemble ensemble;
     private String statusCommand;
 
     private LiveApplication live;
 
-    private boolean hasSuperuser;
-    private String superDigest;
-
     @Test
     void theCommandsResolveEveryIncident() throws Exception {
-        readPage();
-        Keys keys = new Keys(directory.resolve("keys"));
-        variables.put("TLS", keys.secret("first", keys.issue("server")).toString());
-        variables.put("RENEWED", keys.secret("renewed", keys.issue("server")).toString());
-        startEnsemble();
-
-        try (Client client = LiveApplication.connect(layout.connectString())) {
-            client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
-        }
-        live = new LiveApplication(layout.connectString(), "/live");
+        manual = new Manual();
+        statusCommand = manual.next("Runbook");
+        ensemble = new ProductionEnsemble(directory);
+        ensemble.start();
+        live = new LiveApplication(ensemble.connect(ensemble.servers()), "/live");
 
         credentials();
+        live.assertUnharmed();
+        maintenance();
+        backup();
+        migrationAndUpgrade();
         live.assertUnharmed();
         leaderLost();
         live.assertUnharmed();
@@ -83,135 +62,214 @@ class RunbookIT {
         live.assertUnharmed();
         digestMismatch();
         live.assertUnharmed();
-        variables.put("TLS", keys.secret("expired", keys.issueExpired("server")).toString());
+
         certificateExpired();
         live.assertUnharmed();
         majorityLost();
-
-        blocks.values().removeIf(Deque::isEmpty);
-        assertEquals(Map.of(), blocks, "commands that were not run");
+        splitBrain();
+        membership();
+        majorityLostWithoutReconfiguration();
+        manual.assertRunbookWasRun();
     }
 
     private void credentials() throws Exception {
-        shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
-        String commands = next("Credentials");
-        for (int id : IDS) {
-            run(commands, id);
+        ensemble.shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
+        ensemble.await("env -u ZK_AUTH zkTool.sh status $SERVERS", 3, "The membership could not be read");
+        String define = manual.next("Credentials");
+        String restart = manual.next("Credentials");
+        for (int id : ProductionEnsemble.IDS) {
+            ensemble.runAsOwner(define, id);
+            run(restart, id);
             awaitStatus(0, "HEALTHY");
         }
-        hasSuperuser = true;
+        ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
+                + DigestAuthenticationProvider.generateDigest("super:secret"));
+    }
+
+    private void maintenance() throws Exception {
+        run(manual.command("maintenance", "drain zk1"), 1).expect(0, "is drained");
+        run(manual.command("maintenance", "drain --undo"), 1).expect(0, "accepts clients again");
+        run(manual.command("maintenance", "least lag"), 1);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void backup() throws Exception {
+        create("/app", 1);
+        run(manual.command("backup", "backup"), 1);
+        run(manual.command("backup", "verify"), 1);
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            client.zk().setData("/app", Client.bytes("newer"), -1);
+            long mistake =
+                    client.zk().setData("/app", Client.bytes("wrong"), -1).getMzxid();
+            run("zkTool.sh recover /app --data $CONFIG --yes --before 0x" + Long.toHexString(mistake), 1);
+            assertEquals("newer", Client.text(client.zk().getData("/app", false, null)));
+            client.zk().delete("/app/0", -1);
+            run(manual.command("backup", "--overwrite"), 1);
+            assertNotNull(client.zk().exists("/app/0", false));
+        }
+    }
+
+    private void migrationAndUpgrade() throws Exception {
+        String plan = run("zkTool.sh takeover --back $SERVERS", 2)
+                .expect(0, "Nothing was changed")
+                .text();
+        assertFalse(plan.contains("does not let clients read"), plan);
+        run(manual.command("upgrading", "--upgrade-from"), 2);
+        run("zkServer.sh stop $CONFIG", 2);
+        run(manual.command("migrating-from-apache", "--set-aside mapdb:"), 2);
+        run(manual.command("migrating-from-apache", "--set-aside files:"), 2);
+        run(manual.command("upgrading", "--snapshot-format"), 2);
+        run("zkServer.sh start $CONFIG", 2);
+        awaitStatus(0, "HEALTHY");
     }
 
     private void majorityLost() throws Exception {
         long epoch;
-        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(1))) {
             epoch = client.zk().setData("/kept", Client.bytes("last"), -1).getMzxid() >>> 32;
             client.zk().create("/lock", null, Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
-            kill(1);
+            ensemble.kill(1);
         }
-        run("true", 1);
-        shell("zkTool.sh force-quorum $CONFIG --yes").expect(1, "server 2 responds");
-        kill(2);
-        kill(3);
+        ensemble.select(1);
+        ensemble.shell("zkTool.sh force-quorum $CONFIG --yes").expect(1, "server 2 responds");
+        ensemble.kill(2);
+        ensemble.kill(3);
         run("zkServer.sh start $CONFIG", 1);
-        run(next("Majority lost for good"), 1).expect(0, "forms its own quorum");
-        shell("zkTool.sh force-quorum $CONFIG").expect(1, "Nothing was changed");
-        runOnVolume(next("Majority lost for good"), 1);
+        run(manual.next("Majority lost for good"), 1).expect(0, "forms its own quorum");
+        ensemble.shell("zkTool.sh force-quorum $CONFIG").expect(1, "Nothing was changed");
+        runOnVolume(manual.next("Majority lost for good"), 1);
         live.awaitExpiry();
-        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(1))) {
             Stat stat = client.zk().setData("/kept", Client.bytes("forced"), -1);
             assertTrue(stat.getMzxid() >>> 32 > epoch + 1_000 && stat.getVersion() > 1_000_000, stat::toString);
             assertNull(client.zk().exists("/lock", false));
         }
+    }
 
-        // Server 2 returns with the old data, and server 3 is replaced.
-        Files.move(layout.member(3).data(), directory.resolve("old-3"));
-        Files.writeString(Files.createDirectories(layout.member(3).data()).resolve("myid"), "3");
-        restart(1, "");
-        String both = "zkTool.sh status " + layout.member(1).connectString();
-        run("touch $DATA/initialize; zkServer.sh start $CONFIG", 3);
-        await(both, 1, "2 of 3 voters are serving");
+    private void splitBrain() throws Exception {
         run("zkServer.sh start $CONFIG", 2);
-        await("grep -r 'Conflicting data' $ZOO_LOG_DIR", 0, "another history");
         awaitStatus(1, "Server 2 is running but has no leader");
-        run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG $SERVERS; zkServer.sh start $CONFIG", 2);
+        run("zkServer.sh start $CONFIG", 3);
+        awaitStatus(2, "Split brain");
+        for (String commands : List.of(manual.next("Split brain"), manual.next("Split brain"))) {
+            run(commands, 2);
+            run(commands, 3);
+        }
+    }
+
+    private void membership() throws Exception {
+        for (int id : List.of(2, 3)) {
+            ensemble.set("LINE", ensemble.serverLine(id));
+            run("zkServer.sh start $CONFIG", id);
+            run(manual.command("membership", "member add"), id);
+        }
+        awaitStatus(0, "3 of 3 voters are serving");
+        run(manual.command("membership", "member remove"), 1).expect(0, "Removed server 1");
+    }
+
+    private void majorityLostWithoutReconfiguration() throws Exception {
+        for (int id : ProductionEnsemble.IDS) {
+            ensemble.kill(id);
+        }
+        ensemble.configure(2, "reconfigEnabled=false");
+        String output = ensemble.shell("zkTool.sh force-quorum $CONFIG --yes")
+                .expect(1, "run: cp")
+                .text();
+        ensemble.runAsOwner(output.replaceFirst("(?s).*run: (cp [^\n]*).*", "$1"), 2);
+        run("zkServer.sh start $CONFIG", 2);
+        try (Client client = ensemble.connect(ensemble.address(2))) {
+            assertEquals("forced", Client.text(client.zk().getData("/kept", false, null)));
+        }
+
+        // Server 1 returns with the old data, and server 3 is replaced.
+        Files.move(ensemble.volume(3), directory.resolve("old-3"));
+        ensemble.restart(2, "reconfigEnabled=false");
+        ensemble.configure(3, "reconfigEnabled=false");
+        run("mkdir -p $DATA; zkServer-initialize.sh --configfile $CONFIG --myid $ID; zkServer.sh start $CONFIG", 3);
+        awaitStatus(1, "2 of 3 voters are serving");
+        ensemble.configure(1, "reconfigEnabled=false");
+        run("zkServer.sh start $CONFIG", 1);
+        ensemble.await("grep -r 'Conflicting data' $ZOO_LOG_DIR", 0, "another history");
+        awaitStatus(1, "Server 1 is running but has no leader");
+        run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG $SERVERS; zkServer.sh start $CONFIG", 1);
         awaitStatus(0, "HEALTHY");
     }
 
     private void leaderLost() throws Exception {
-        int leader = (Integer) shell("zkTool.sh status --json $SERVERS").json().get("leader");
-        kill(leader);
+        int leader = (Integer)
+                ensemble.shell("zkTool.sh status --json $SERVERS").json().get("leader");
+        ensemble.kill(leader);
         awaitStatus(1, "Server " + leader + " is down");
-        run(next("Leader lost"), leader);
+        run(manual.next("Leader lost"), leader);
         awaitStatus(0, "HEALTHY");
-        run(next("Leader lost"), leader).expect(0, "to server " + leader);
+        run(manual.next("Leader lost"), leader).expect(0, "to server " + leader);
     }
 
     private void quorumLost() throws Exception {
         create("/kept", 1);
         // Only what the survivor has acknowledged is certain to remain.
         live.stop();
-        live = new LiveApplication(layout.member(1).connectString(), "/on-survivor");
+        live = new LiveApplication(ensemble.connect(ensemble.address(1)), "/on-survivor");
         live.assertUnharmed();
-        kill(2);
-        kill(3);
+        ensemble.kill(2);
+        ensemble.kill(3);
         awaitStatus(2, "leaderless");
-        run(next("Quorum lost"), 2);
+        run(manual.next("Quorum lost"), 2);
         awaitStatus(1, "2 of 3 voters are serving");
 
-        kill(2);
-        String startEmpty = next("Quorum lost");
+        ensemble.kill(2);
+        String startEmpty = manual.next("Quorum lost");
         for (int id : List.of(2, 3)) {
-            Files.move(layout.member(id).data(), directory.resolve("lost-" + id));
+            Files.move(ensemble.volume(id), directory.resolve("lost-" + id));
             run(startEmpty, id);
         }
         awaitStatus(0, "HEALTHY");
-        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(3))) {
             assertNotNull(client.zk().exists("/kept", false));
             live.assertStored(client);
         }
         // The client library ends its session by itself if an outage is long.
         live.stop();
-        live = new LiveApplication(layout.connectString(), "/after-outage");
+        live = new LiveApplication(ensemble.connect(ensemble.servers()), "/after-outage");
     }
 
     private void diskFull() throws Exception {
-        String reclaim = next("Disk full");
+        String reclaim = manual.next("Disk full");
         if (SlowDisk.isAvailable()) {
             fillVolumeWithLog(reclaim);
         } else {
             System.err.println(SlowDisk.MISSING);
             run(reclaim, 3).expect(0, "left: snapshots");
         }
-        run(next("Disk full"), 3).expect(0, "is drained");
-        run(next("Disk full"), 3).expect(0, "accepts clients again");
+        run(manual.next("Disk full"), 3).expect(0, "is drained");
+        run(manual.next("Disk full"), 3).expect(0, "accepts clients again");
     }
 
-    /** Lets the log fill a volume of 64 MB: first without automatic purging, and then with it. */
+    /** Lets the log fill a volume of 32 MB: first without automatic purging, and then with it. */
     private void fillVolumeWithLog(String reclaim) throws Exception {
-        String restart = "zkServer.sh stop $CONFIG; VOLUME_BYTES=64000000 VOLUME_DIRECTORY=$DATA LD_PRELOAD="
-                + SlowDisk.compile(directory, "small-volume") + " zkServer.sh start $CONFIG";
-        String limits = "preAllocSize=1024\nlimits.freeSpaceFloorBytes=24000000";
-        configure(3, limits);
+        String restart = "zkServer.sh stop $CONFIG; VOLUME_BYTES=32000000 VOLUME_DIRECTORY=$DATA/.. LD_PRELOAD="
+                + ensemble.giveToServer(SlowDisk.compile(directory, "small-volume")) + " zkServer.sh start $CONFIG";
+        String limits = "preAllocSize=1024\nlimits.freeSpaceFloorBytes=20000000";
+        ensemble.configure(3, limits, "autopurge.purgeInterval=0");
         run(restart, 3);
-        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(3))) {
             for (int writes = 0; overwrite(client); writes++) {
-                assertTrue(writes < 128, "writes are rejected before the volume is full");
+                assertTrue(writes < 64, "writes are rejected before the volume is full");
             }
             awaitStatus(1, "Server 3 has a full disk");
             run(reclaim, 3).expect(0, "left: snapshots");
             Waiting.until(() -> overwrite(client), () -> "writes resume");
         }
 
-        configure(3, limits, "autopurge.purgeInterval=1");
+        ensemble.configure(3, limits);
         run(restart, 3);
-        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
-            for (int writes = 0; writes < 200; writes++) {
+        try (Client client = ensemble.connect(ensemble.address(3))) {
+            for (int writes = 0; writes < 70; writes++) {
                 Waiting.until(() -> overwrite(client), () -> "the server has reclaimed space");
             }
             client.zk().setData("/kept", null, -1);
         }
-        restart(3, "");
+        ensemble.restart(3);
         awaitStatus(0, "HEALTHY");
     }
 
@@ -228,129 +286,68 @@ class RunbookIT {
 
     private void heapFull() throws Exception {
         create("/big", 12);
-        restart(3, "limits.dataBytes=1048576");
+        ensemble.restart(3, "limits.dataBytes=1048576");
         awaitStatus(1, "Server 3 has a heap that is too small for the data");
-        variables.put("ZNODE", "/big");
-        run(next("Heap full"), 3).expect(0, "/big");
-        run(next("Heap full"), 3);
+        ensemble.set("ZNODE", "/big");
+        run(manual.next("Heap full"), 3).expect(0, "/big");
+        run(manual.next("Heap full"), 3);
         awaitStatus(0, "HEALTHY");
-        configure(3);
-        run(next("Heap full"), 3);
+        ensemble.configure(3);
+        run(manual.next("Heap full"), 3);
         awaitStatus(0, "HEALTHY");
     }
 
     private void dataDeleted() throws Exception {
-        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(1))) {
             assertNull(client.zk().exists("/big", false));
-            run(next("Data deleted"), 1).expect(0, "delete");
-            shell("env -u ZK_AUTH zkTool.sh undelete $ZNODE --data $CONFIG --dry-run")
+            run(manual.next("Data deleted"), 1).expect(0, "13 znodes /big");
+            ensemble.shell("ZK_AUTH=digest:guest:password zkTool.sh undelete $ZNODE --data $CONFIG --dry-run")
                     .expect(1, "denied /big");
             assertNull(client.zk().exists("/big", false));
-            run(next("Data deleted"), 1);
+            run(manual.next("Data deleted"), 1);
             assertEquals(12, client.zk().getChildren("/big", false).size());
         }
     }
 
     /** Changes a znode in the log of a stopped member, and corrects the checksum. */
     private void digestMismatch() throws Exception {
-        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(3))) {
             client.zk().setData("/kept", Client.bytes("original"), -1);
         }
         run("zkServer.sh stop $CONFIG", 3);
-        for (Path log : Distribution.list(layout.member(3).data().resolve("version-2"))) {
+        for (Path log : Distribution.list(ensemble.volume(3).resolve("log/version-2"))) {
             String bytes = Files.readString(log, StandardCharsets.ISO_8859_1);
             if (log.getFileName().toString().startsWith("log.") && bytes.contains("original")) {
                 Files.writeString(log, bytes.replace("original", "diverged"), StandardCharsets.ISO_8859_1);
-                shell("zkTool.sh log -r -y " + log).expect(0);
+                ensemble.shell("zkTool.sh log -r -y " + log).expect(0);
                 Files.move(Path.of(log + ".fixed"), log, StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        configure(3, "repair.auto=false");
-        shell(next("Corruption")).expect(1, "does not match the last digest");
+        ensemble.configure(3, "repair.auto=false");
+        ensemble.shell(manual.next("Corruption")).expect(1, "does not match the last digest");
         run("zkServer.sh start $CONFIG", 3);
         awaitStatus(1, "Server 3 has diverged data");
-        runOnVolume(next("Digest mismatch"), 3);
-        try (Client client = LiveApplication.connect(layout.member(3).connectString())) {
+        runOnVolume(manual.next("Digest mismatch"), 3);
+        try (Client client = ensemble.connect(ensemble.address(3))) {
             assertEquals("original", Client.text(client.zk().getData("/kept", false, null)));
         }
         awaitStatus(0, "HEALTHY");
     }
 
     private void certificateExpired() throws Exception {
-        restart(1, "");
-        awaitStatus(1, "Server 1 has an expired certificate");
-        String secureStatus = "CLIENT_JVMFLAGS=\"$CLIENT_JVMFLAGS -Dzookeeper.client.secure=true"
-                + " -Dzookeeper.ssl.keyStore.location=$RENEWED -Dzookeeper.ssl.trustStore.location=$RENEWED\""
-                + " zkTool.sh status 127.0.0.1:" + securePort;
-        shell(secureStatus).expect(3, "TLS failed");
-        run(next("Certificate expired"), 1).expect(0, "notAfter");
-        run(next("Certificate expired"), 1);
-        await(secureStatus, 0, "HEALTHY");
-    }
-
-    private void readPage() throws IOException {
-        Matcher part =
-                PART.matcher(Files.readString(Distribution.built().directory().resolve("docs/runbook.md")));
-        Deque<String> section = new ArrayDeque<>();
-        while (part.find()) {
-            if (part.group(1) == null) {
-                section.add(part.group(2));
-            } else {
-                section = new ArrayDeque<>();
-                blocks.put(part.group(1), section);
-            }
-        }
-        statusCommand = next("Runbook");
-    }
-
-    private String next(String section) {
-        return blocks.get(section).remove();
-    }
-
-    /** The servers are started by the scripts, as daemons; {@link Ensemble} only supplies ports and directories. */
-    private void startEnsemble() throws Exception {
-        layout = Ensemble.ofOurs(directory, IDS.size());
-        superDigest = DigestAuthenticationProvider.generateDigest("super:secret");
-        variables.put(
-                "PATH", Distribution.built().directory().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
-        variables.put("SERVERS", layout.connectString());
-        variables.put("ZK_AUTH", "digest:super:secret");
-        for (int id : IDS) {
-            configure(id);
-            Files.writeString(Files.createDirectories(layout.member(id).data()).resolve("myid"), Integer.toString(id));
-            run("zkServer.sh start $CONFIG", id);
-        }
+        Path expired = ensemble.expiredTls();
+        ensemble.set("TLS", expired);
+        ensemble.set("RENEWED", ensemble.tls());
+        ensemble.restart(1, "ssl.keyStore.location=" + expired);
+        awaitStatus(1, "TLS failed");
+        run(manual.next("Certificate expired"), 1).expect(0, "notAfter");
+        run(manual.next("Certificate expired"), 1);
         awaitStatus(0, "HEALTHY");
-    }
-
-    private void configure(int id, String... more) throws IOException {
-        Member member = layout.member(id);
-        List<String> lines = new ArrayList<>(layout.lines(member));
-        lines.addAll(List.of(
-                "dataDir=" + member.data(), "clientPortAddress=127.0.0.1", "clientPort=" + member.clientPort()));
-        if (id == 1) {
-            lines.addAll(List.of("secureClientPortAddress=127.0.0.1", "secureClientPort=" + securePort));
-            lines.addAll(List.of(Keys.linesFor(Path.of(variables.get("TLS")))));
-        } else if (id == 3) {
-            // The tool can correct checksums only in this format.
-            lines.add("plugin.storage=files");
-        }
-        if (hasSuperuser) {
-            lines.add("DigestAuthenticationProvider.superDigest=" + superDigest);
-        }
-        lines.addAll(List.of(more));
-        Files.createDirectories(member.configuration().getParent());
-        Files.write(member.configuration(), lines);
-    }
-
-    private void restart(int id, String line) throws Exception {
-        configure(id, line);
-        run("zkServer.sh stop $CONFIG; zkServer.sh start $CONFIG", id);
     }
 
     /** Creates a znode with children of 100 kB each, through server 1. */
     private void create(String path, int children) throws Exception {
-        try (Client client = LiveApplication.connect(layout.member(1).connectString())) {
+        try (Client client = ensemble.connect(ensemble.address(1))) {
             client.zk().create(path, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             for (int i = 0; i < children; i++) {
                 client.zk().create(path + "/" + i, new byte[100_000], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
@@ -358,22 +355,13 @@ class RunbookIT {
         }
     }
 
-    /** Runs commands for one server. All of them must succeed. */
     private ToolRun run(String commands, int id) throws Exception {
-        Member member = layout.member(id);
-        variables.put("ID", Integer.toString(id));
-        variables.put("CONFIG", member.configuration().toString());
-        variables.put("DATA", member.data().toString());
-        variables.put("ZOO_LOG_DIR", directory.resolve("logs-" + id).toString());
-        variables.put("ZOOPIDFILE", pidFile(id).toString());
-        ToolRun result = shell(commands);
-        assertEquals(0, result.exitCode(), () -> commands + "\n" + result.text());
-        return result;
+        return ensemble.run(commands, id);
     }
 
     /** Runs commands that set data aside. They must not replace the data directory, which may be a mount point. */
     private void runOnVolume(String commands, int id) throws Exception {
-        Path data = layout.member(id).data();
+        Path data = ensemble.volume(id).resolve("data");
         Object identity = Files.getAttribute(data, "fileKey");
         run(commands, id).expect(0, "The old data is kept");
         assertEquals(identity, Files.getAttribute(data, "fileKey"));
@@ -381,39 +369,8 @@ class RunbookIT {
                 .anyMatch(file -> file.toString().contains(".until-")));
     }
 
-    private ToolRun shell(String commands) throws Exception {
-        return ToolRun.of(directory, variables, List.of("bash", "-euc", commands));
-    }
-
     private void awaitStatus(int exitCode, String text) throws Exception {
-        await(statusCommand, exitCode, text);
-    }
-
-    private void await(String commands, int exitCode, String text) throws Exception {
-        AtomicReference<ToolRun> last = new AtomicReference<>();
-        Waiting.until(
-                () -> {
-                    last.set(shell(commands));
-                    return last.get().exitCode() == exitCode
-                            && last.get().text().contains(text);
-                },
-                () -> text + " in " + last.get());
-    }
-
-    private Path pidFile(int id) {
-        return directory.resolve("server-" + id + ".pid");
-    }
-
-    private void kill(int id) throws Exception {
-        ProcessHandle server = ProcessHandle.of(
-                        Long.parseLong(Files.readString(pidFile(id)).strip()))
-                .orElse(null);
-        Files.delete(pidFile(id));
-        if (server != null) {
-            server.destroyForcibly();
-            // An orphan may remain a zombie, which has no command.
-            Waiting.until(() -> server.info().command().isEmpty(), () -> "server " + id + " has ended");
-        }
+        ensemble.await(statusCommand, exitCode, text);
     }
 
     @AfterEach
@@ -421,10 +378,8 @@ class RunbookIT {
         if (live != null) {
             live.stop();
         }
-        for (int id : IDS) {
-            if (Files.exists(pidFile(id))) {
-                kill(id);
-            }
+        if (ensemble != null) {
+            ensemble.stop();
         }
     }
 }
