@@ -25,6 +25,7 @@ import javax.security.sasl.RealmCallback;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -205,13 +206,21 @@ class SaslTest {
         }
     }
 
+    @AfterEach
+    void resetKerberosConfiguration() {
+        System.clearProperty("java.security.krb5.conf");
+    }
+
     @Test
     void theWildcardPrincipalNeedsAKeytabAndIsOnlyForAcceptorsThatAllowIt() throws Exception {
+        // The login module needs a default realm, which must not depend on the machine.
+        Path krb5 = Files.writeString(directory.resolve("krb5.conf"), "[libdefaults]\ndefault_realm = EXAMPLE.ORG\n");
+        System.setProperty("java.security.krb5.conf", krb5.toString());
         Path keytab = directory.resolve("server.keytab");
         Path file = Files.writeString(directory.resolve("wildcard.conf"), """
                 Server {
                   com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true
-                  isInitiator=false keyTab="%s" principal="*";
+                  refreshKrb5Config=true isInitiator=false keyTab="%s" principal="*";
                 };
                 """.formatted(keytab));
         LoginSection section = LoginSection.read("Server", file.toString()).orElseThrow();
