@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The walk of docs/operate/migrating-from-apache.md with one data directory: from Apache's server to ours and back, twice, by the page's commands. */
 class ThereAndBackIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
-    private static final String DATA_OF_PAGE = "/var/lib/zookeeper";
+    private static final String CONFIG_OF_PAGE = "/etc/zookeeper/zoo.cfg";
     private static final int SESSION_TIMEOUT_MILLIS = 30_000;
 
     @TempDir
@@ -29,11 +29,12 @@ class ThereAndBackIT {
 
     /** The conversions that the page shows, in their order: there, back, and there once more. */
     private List<List<String>> conversions() throws Exception {
+        Path config = Files.write(
+                directory.resolve("page.cfg"), List.of("dataDir=" + directory.resolve("data"), "clientPort=2181"));
         try (Stream<String> lines =
                 Files.lines(Page.of("docs/operate/migrating-from-apache.md").file())) {
             return lines.filter(line -> line.startsWith("    zkTool.sh convert "))
-                    .map(line -> line.strip()
-                            .replace(DATA_OF_PAGE, directory.resolve("data").toString()))
+                    .map(line -> line.strip().replace(CONFIG_OF_PAGE, config.toString()))
                     .map(line -> List.of(line.split(" ")))
                     .toList();
         }
