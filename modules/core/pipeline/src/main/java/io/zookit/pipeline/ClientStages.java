@@ -9,6 +9,7 @@ import io.zookit.pipeline.arrival.AcceptStage;
 import io.zookit.pipeline.arrival.AuthenticateStage;
 import io.zookit.pipeline.arrival.DecodeStage;
 import io.zookit.pipeline.arrival.HandshakeTimeouts;
+import io.zookit.pipeline.arrival.LargeWritePermit;
 import io.zookit.pipeline.arrival.RequestRing;
 import io.zookit.pipeline.auth.IdentityTickets;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -172,6 +173,12 @@ final class ClientStages {
                 state.relays,
                 tickets,
                 state.heap,
+                new LargeWritePermit(
+                        server,
+                        state.channel,
+                        decode.paused(),
+                        options.description().machine().serverId(),
+                        state.sessions.isShadow()),
                 new PoolDemand(server.state(), memory, accept.connections(), state.voterBudgets::withhold),
                 new MemoryShedder(
                         memory,

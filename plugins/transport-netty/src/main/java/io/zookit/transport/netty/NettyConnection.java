@@ -30,12 +30,16 @@ import org.slf4j.LoggerFactory;
  * not close in time, the connection is aborted.
  */
 final class NettyConnection implements Connection, ChannelFutureListener, InboundBufferBudget.Reader {
+    /** The measured heap of an idle TLS engine with its session. */
+    private static final int TLS_HEAP_BYTES = 6 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
 
     private final ChannelHandlerContext context;
     private final LoopCycleEnd round;
     private final NettySettings settings;
     private volatile PeerFacts peer;
+    private volatile int extraHeapBytes;
     private final OutboundQueue outgoing;
     private @Nullable InboundBuffer incoming;
     private @Nullable ByteReceiver receiver;
@@ -74,6 +78,11 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     @Override
     public PeerFacts peer() {
         return peer;
+    }
+
+    @Override
+    public int extraHeapBytes() {
+        return extraHeapBytes;
     }
 
     @Override
@@ -181,6 +190,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     /** Switches the connection to TLS for all further traffic. */
     void byTls(TlsState side) {
+        extraHeapBytes = TLS_HEAP_BYTES;
         tls = side;
     }
 

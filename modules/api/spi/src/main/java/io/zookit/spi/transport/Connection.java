@@ -61,4 +61,12 @@ public interface Connection {
     default void abort() {
         close();
     }
+
+    /**
+     * Returns the heap that this connection takes in addition to an idle plaintext connection, for example for a TLS session. The server
+     * charges it when the first bytes are delivered. The default implementation returns 0.
+     */
+    default int extraHeapBytes() {
+        return 0;
+    }
 }

@@ -5,6 +5,7 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.limits.GatewayTrust;
 import io.zookit.pipeline.limits.MemoryAccount;
@@ -228,6 +229,12 @@ public final class AcceptStage implements ConnectionHandler {
         public boolean received(ByteBuffer bytes) {
             if (!hasReceived) {
                 hasReceived = true;
+                if (!memory.chargeTransport(client.memory(), placed.extraHeapBytes())) {
+                    client.input().phase(Phase.ENDED);
+                    client.closeDeliberately(
+                            refuse(Limit.CONNECTION_RESOURCES, "the heap has no room for another TLS connection"));
+                    return false;
+                }
                 PeerFacts peer = placed.peer();
                 if (!peer.certificates().isEmpty()) {
                     client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
@@ -312,6 +319,7 @@ public final class AcceptStage implements ConnectionHandler {
             client.markClosed();
             decode.paused().closed(client);
             memory.closeConnection();
+            memory.chargeTransport(client.memory(), 0);
             memory.chargeInput(client.memory(), 0);
             placed.gone();
             if (placed.isForwarded()) {

@@ -99,6 +99,11 @@ final class CountedConnection implements Connection {
     }
 
     @Override
+    public int extraHeapBytes() {
+        return transport.extraHeapBytes();
+    }
+
+    @Override
     public void resumeReading() {
         transport.resumeReading();
     }

@@ -10,6 +10,7 @@ import io.zookit.operation.LimitListener;
 import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
+import io.zookit.operation.WriteOperation;
 import io.zookit.pipeline.auth.IdentityTickets;
 import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -139,7 +140,7 @@ public final class DecodeStage {
             if (bytes.remaining() < LENGTH_BYTES + length) {
                 return true;
             }
-            if (!hasMemory(connection, length)) {
+            if (!hasMemory(connection, length) || (needsReservation && !hasPermit(connection, bytes, length))) {
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
@@ -150,6 +151,7 @@ public final class DecodeStage {
             }
             if (needsReservation) {
                 paused.frames(length).release(connection);
+                paused.largeWrites().decoded(connection);
             }
             bytes.position(end);
         }
@@ -180,9 +182,7 @@ public final class DecodeStage {
     }
 
     private static boolean isExtendedMultiRead(ClientConnection connection, ByteBuffer bytes, int length) {
-        return length >= 0
-                && connection.input().usesExtendedMultiRead()
-                && bytes.getInt(bytes.position() + LENGTH_BYTES + Integer.BYTES) == OpCode.MULTI_READ.code();
+        return length >= 0 && connection.input().usesExtendedMultiRead() && opcode(bytes) == OpCode.MULTI_READ.code();
     }
 
     /** Returns whether the rest of a frame may be read now. Otherwise pauses or closes its connection. */
@@ -190,12 +190,8 @@ public final class DecodeStage {
         FrameReservations frames = paused.frames(length);
         if (!frames.isReserved(connection)) {
             long bytesMax = length > frameBytesMax ? largeReadBytesMax() : memory.frameBytesMax();
-            if (length > bytesMax) {
-                limits.exceeded(
-                        Limit.FRAME_BYTES,
-                        () -> connection.peer().remoteAddress() + " closed: it announced a request of " + length
-                                + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
-                return refuse(connection, "a request of " + length + " bytes");
+            if (!fits(connection, length, bytesMax)) {
+                return false;
             }
             if (receivedBytes >= length) {
                 return true;
@@ -206,6 +202,33 @@ public final class DecodeStage {
             }
         }
         return frames.reserve(connection, length, receivedBytes);
+    }
+
+    /** Returns whether a frame is within a limit of the free heap. Otherwise closes its connection. */
+    private boolean fits(ClientConnection connection, int length, long bytesMax) {
+        if (length <= bytesMax) {
+            return true;
+        }
+        limits.exceeded(
+                Limit.FRAME_BYTES,
+                () -> connection.peer().remoteAddress() + " closed: it announced a request of " + length
+                        + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
+        return refuse(connection, "a request of " + length + " bytes");
+    }
+
+    /** Returns whether a complete frame has the {@link LargeWritePermit}, or needs none. Otherwise pauses or closes its connection. */
+    private boolean hasPermit(ClientConnection connection, ByteBuffer bytes, int length) {
+        boolean needsPermit = !role.isStandalone()
+                && memory.isLargeWrite(length)
+                && connection.input().phase() != Phase.NEW
+                && operations.find(opcode(bytes)) instanceof WriteOperation;
+        // The writes ahead of this one may have used up the free memory.
+        return !needsPermit
+                || (paused.largeWrites().admits(connection) && fits(connection, length, memory.frameBytesMax()));
+    }
+
+    private static int opcode(ByteBuffer frame) {
+        return frame.getInt(frame.position() + LENGTH_BYTES + Integer.BYTES);
     }
 
     private int largeReadBytesMax() {

@@ -35,6 +35,7 @@ public final class PausedConnections {
     // Separate queues keep medium frames from waiting behind large ones.
     private final FrameReservations mediumFrames;
     private final FrameReservations largeFrames;
+    private final LargeWriteQueue largeWrites = new LargeWriteQueue();
 
     private boolean starving;
 
@@ -49,7 +50,12 @@ public final class PausedConnections {
         return length <= MEDIUM_FRAME_BYTES ? mediumFrames : largeFrames;
     }
 
+    LargeWriteQueue largeWrites() {
+        return largeWrites;
+    }
+
     void closed(ClientConnection connection) {
+        largeWrites.remove(connection);
         mediumFrames.release(connection);
         largeFrames.release(connection);
     }
@@ -104,7 +110,7 @@ public final class PausedConnections {
         starving = waits && promisedBytes == 0;
     }
 
-    private static void resume(ClientConnection paused) {
+    static void resume(ClientConnection paused) {
         paused.input().paused(false);
         paused.transport().resumeReading();
     }
@@ -116,7 +122,7 @@ public final class PausedConnections {
 
     /** Returns whether any connection waits for memory. */
     public boolean anyWaitsForMemory() {
-        return !withoutMemory.isEmpty() || anyWaitsForFrame();
+        return !withoutMemory.isEmpty() || anyWaitsForFrame() || largeWrites.hasWaiters();
     }
 
     private boolean anyWaitsForFrame() {
@@ -128,6 +134,7 @@ public final class PausedConnections {
         withoutMemory.forEach(waiter -> consumer.accept(waiter.connection()));
         mediumFrames.waiting().forEach(consumer);
         largeFrames.waiting().forEach(consumer);
+        largeWrites.waiting().forEach(consumer);
     }
 
     /**

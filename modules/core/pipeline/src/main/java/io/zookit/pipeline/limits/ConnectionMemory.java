@@ -10,6 +10,7 @@ public final class ConnectionMemory {
     final AtomicLong releasedBytes = new AtomicLong();
     volatile long identityBytes;
     volatile int inputBytes;
+    volatile int transportBytes;
 
     /** Creates an instance without charges. */
     public ConnectionMemory() {}
@@ -19,7 +20,22 @@ public final class ConnectionMemory {
         return chargedBytes.get() - releasedBytes.get();
     }
 
-    /** Returns the sum of all charges. */
+    /** Returns the memory of all requests so far, including the released ones. */
+    public long chargedBytes() {
+        return chargedBytes.get();
+    }
+
+    /** Returns the memory of all requests that have been released. */
+    public long releasedBytes() {
+        return releasedBytes.get();
+    }
+
+    /** Returns the memory of the connection itself. */
+    public int connectionBytes() {
+        return MemoryAccount.CONNECTION_BYTES + transportBytes;
+    }
+
+    /** Returns the sum of the charges for input, requests and identities. */
     public long totalBytes() {
         return requestBytes() + identityBytes + inputBytes;
     }

@@ -40,6 +40,9 @@ public final class MemoryAccount {
     /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
     private static final int FRAME_BYTES_MIN = 2 << 20;
 
+    /** The number of members that are assumed to forward a write at the same time. */
+    private static final int CONCURRENT_WRITERS = 8;
+
     /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
     private static final long RESPONSE_BYTES_MAX = 1L << 30;
 
@@ -59,6 +62,7 @@ public final class MemoryAccount {
         }
     }
 
+    private final AtomicLong connections = new AtomicLong();
     private final AtomicLong connectionBytes = new AtomicLong();
     private final AtomicLong chargedRequestBytes = new AtomicLong();
     private final AtomicLong releasedRequestBytes = new AtomicLong();
@@ -188,7 +192,7 @@ public final class MemoryAccount {
      */
     public boolean openConnection(long descriptorsMax) {
         long bytes = connectionBytes.addAndGet(CONNECTION_BYTES);
-        if (bytes > connectionBytesMax || bytes / CONNECTION_BYTES > descriptorsMax) {
+        if (connections.incrementAndGet() > descriptorsMax || bytes > connectionBytesMax) {
             closeConnection();
             return false;
         }
@@ -197,7 +201,15 @@ public final class MemoryAccount {
 
     /** Releases the charge of {@link #openConnection}. */
     public void closeConnection() {
+        connections.decrementAndGet();
         connectionBytes.addAndGet(-CONNECTION_BYTES);
+    }
+
+    /** Sets the heap that a connection's transport needs in addition, as for TLS. Returns whether all connections still fit. */
+    public boolean chargeTransport(ConnectionMemory owner, int bytes) {
+        long total = connectionBytes.addAndGet((long) bytes - owner.transportBytes);
+        owner.transportBytes = bytes;
+        return bytes == 0 || total <= connectionBytesMax;
     }
 
     /** Charges the current size of a connection's identities. Returns false, without a change, if they do not fit. */
@@ -241,6 +253,11 @@ public final class MemoryAccount {
     public long frameBytesMax() {
         return Math.max(
                 FRAME_BYTES_MIN, Math.min(bytesForOneRequest() / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
+    }
+
+    /** Returns whether a heap might not hold writes of this length from all members of an ensemble at once. */
+    public boolean isLargeWrite(int length) {
+        return length > FRAME_BYTES_MIN && length > frameBytesMax() / CONCURRENT_WRITERS;
     }
 
     /** Returns whether a frame still fits together with the objects into which it expands, such as the operations of a multi. */

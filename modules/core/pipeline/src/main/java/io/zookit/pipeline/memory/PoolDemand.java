@@ -64,7 +64,7 @@ public final class PoolDemand implements TimedTask {
         long bytes = 0;
         for (ClientConnection connection : connections) {
             long own = connection.memory().identityBytes() + state.watches().bytes(connection);
-            bytes += MemoryAccount.CONNECTION_BYTES + (own < MemoryShedder.LARGE_CONNECTION_BYTES ? own : 0);
+            bytes += connection.memory().connectionBytes() + (own < MemoryShedder.LARGE_CONNECTION_BYTES ? own : 0);
         }
         // The sum counts a watched path once for each of its watchers.
         long demand = Math.min(bytes, memory.residentClientBytes()) - exemptBytes;

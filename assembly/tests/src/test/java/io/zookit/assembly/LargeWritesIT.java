@@ -1,0 +1,54 @@
+package io.zookit.assembly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Writes that fit into a heap one at a time, but not together. */
+class LargeWritesIT {
+    private static final int VALUE_BYTES = 12_000_000;
+    private static final int WRITES_PER_CLIENT = 2;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void simultaneousWritesThroughAllMembersSucceed() throws Exception {
+        List<Client> clients = new ArrayList<>();
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 5)
+                .with(Timing.COMPARISON)
+                .with("consensus.zab.heartbeatTimeout=0")
+                .started("-Xmx128m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-Djute.maxbuffer=16000000")
+                .startAll()) {
+            for (Member member : ensemble.members()) {
+                clients.add(Client.connect(member.connectString(), 60_000));
+            }
+            clients.get(0).zk().create("/large", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+            byte[] value = new byte[VALUE_BYTES];
+            List<CompletableFuture<Integer>> codes = new ArrayList<>();
+            for (int i = 0; i < WRITES_PER_CLIENT; i++) {
+                for (Client client : clients) {
+                    CompletableFuture<Integer> done = new CompletableFuture<>();
+                    client.zk().setData("/large", value, -1, (code, path, context, stat) -> done.complete(code), null);
+                    codes.add(done);
+                }
+            }
+
+            for (CompletableFuture<Integer> code : codes) {
+                assertEquals(0, code.get(), ensemble::text);
+            }
+            assertFalse(ensemble.text().contains("OutOfMemoryError"), ensemble::text);
+        } finally {
+            clients.forEach(Client::close);
+        }
+    }
+}
