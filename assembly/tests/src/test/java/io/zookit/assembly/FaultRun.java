@@ -30,7 +30,7 @@ final class FaultRun implements AutoCloseable {
     private final List<String> journal = new ArrayList<>();
     private Optional<SlowDisk> disks = Optional.empty();
     private Optional<Ledger> ledger = Optional.empty();
-    private Optional<GatewayProcess> gateway = Optional.empty();
+    private Optional<GatewayTwins> twins = Optional.empty();
     private Workload workload;
     private DataFaults dataFaults;
 
@@ -152,8 +152,8 @@ final class FaultRun implements AutoCloseable {
         workload = Workload.start(ensemble, schedule.timing(), schedule.has(Option.LOCAL_SESSIONS), schedule.seed());
         dataFaults = new DataFaults(schedule, ensemble, workload, this::record);
         if (GatewayProcess.isRequested()) {
-            gateway = Optional.of(new GatewayProcess(directory, ensemble.connectString(), List.of()));
-            workload.addGatewayClients(gateway.get().port(), schedule.seed());
+            twins = Optional.of(new GatewayTwins(directory, ensemble, schedule.seed() % 3 == 0));
+            workload.addGatewayClients(twins.get().gateway().port(), schedule.seed());
         }
         workload.awaitWrites(ensemble.members());
     }
@@ -172,6 +172,9 @@ final class FaultRun implements AutoCloseable {
     Disruption execute(FaultStep step, Check duringFaults) throws Exception {
         if (ledger.isPresent()) {
             ledger.get().awaitMore(LEDGER_WRITES_PER_STEP, ensemble);
+        }
+        if (twins.isPresent()) {
+            twins.get().start();
         }
         Member leader = ensemble.awaitLeader();
         checkSessions(workload.disruption().endPeriod(), List.of());
@@ -205,6 +208,9 @@ final class FaultRun implements AutoCloseable {
         }
         workload.awaitWrites(ensemble.members());
         workload.histories().allowStaleSyncs(false);
+        if (twins.isPresent()) {
+            twins.get().compare();
+        }
         List<String> gatewayDisconnects = workload.takeGatewayDisconnects();
         Disruption disruption = workload.disruption().endPeriod();
         if (disruption.disconnects().isEmpty()) {
@@ -252,9 +258,7 @@ final class FaultRun implements AutoCloseable {
             ledger.get().stop(ensemble);
         }
         long operations = workload.stopAndCheck();
-        gateway.ifPresent(used -> System.out.printf(
-                "seed-%d: the gateway moved %d sessions and closed %d connections%n",
-                schedule.seed(), used.metric("moves_total"), used.metric("disconnects_total")));
+        twins.ifPresent(used -> System.out.printf("seed-%d: %s%n", schedule.seed(), used.summary()));
         if (ledger.isPresent()) {
             ensemble.assertHolds(ledger.get(), "At the end");
         } else {
@@ -291,9 +295,10 @@ final class FaultRun implements AutoCloseable {
 
     /** Writes the output of each member to {@code server-N.log}. */
     void writeLogs() throws IOException {
-        if (gateway.isPresent()) {
+        if (twins.isPresent()) {
             Files.writeString(
-                    directory.resolve("gateway.log"), gateway.get().process().text());
+                    directory.resolve("gateway.log"),
+                    twins.get().gateway().process().text());
         }
         for (Member member : ensemble.members()) {
             Files.writeString(directory.resolve("server-" + member.id() + ".log"), member.text());
@@ -304,7 +309,9 @@ final class FaultRun implements AutoCloseable {
     public void close() throws IOException {
         try (ensemble) {
             ledger.ifPresent(Ledger::close);
-            gateway.ifPresent(GatewayProcess::close);
+            if (twins.isPresent()) {
+                twins.get().close();
+            }
             if (workload != null) {
                 workload.close();
             }

@@ -21,7 +21,7 @@ final class FaultSuiteMain {
 
               --distribution DIR  the distribution to test (default: assembly/target/zookit)
               --other DIR         a second distribution, which replaces Apache ZooKeeper in every second mixed ensemble
-              --gateway           add clients that connect through a session gateway
+              --gateway           add clients that connect through a session gateway, and their direct twins
               --damage            use the schedules that damage files and make members diverge
               --jobs N            run N schedules at a time (default: 1)
               --list              print the schedules without running them

@@ -159,7 +159,10 @@ final class ElectionLinks implements MemberLinks.Votes {
         process.node().electionLinkUp(link.peer);
     }
 
-    int count() {
+    /** Returns whether a link has broken without this server noticing, which it does only when it next votes. */
+boolean hasBrokenLink() {return links.values().stream().anyMatch(link -> link.connection.isOver());}
+
+int count() {
         return links.size();
     }
 

@@ -112,7 +112,9 @@ public final class Failovers {
         }
         List<SimulatedServer> others =
                 world.servers.stream().filter(server -> server != leader).toList();
-        boolean frozen = chance.coin();
+        // An idle election link can break unnoticed. Replacing it takes longer than the simulated syncLimit.
+boolean canVote = others.stream().map(SimulatedServer::process).noneMatch(other -> other != null && other.election().hasBrokenLink());
+boolean frozen = chance.coin();
         world.trace(leader.id(), frozen ? "leader freezes" : "leader is isolated", 0, 0);
         if (frozen) {
             process.pause(ABSENCE_MICROS);
@@ -124,7 +126,7 @@ public final class Failovers {
         }
         runFor.accept(REACTION_MICROS_MAX);
         if (world.options.latency().usual() <= LATENCY_MICROS_MAX) {
-            if (others.stream().noneMatch(Failovers::isElected)) {
+            if (canVote && others.stream().noneMatch(Failovers::isElected)) {
                 throw new Violation("L10", "no successor is elected although leader " + leader.id() + " is silent");
             } else if (!frozen && isElected(leader)) {
                 throw new Violation("L10", "server " + leader.id() + " still leads although it is isolated");

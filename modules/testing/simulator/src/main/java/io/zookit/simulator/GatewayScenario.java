@@ -3,7 +3,9 @@ package io.zookit.simulator;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.Connection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Connects clients through a {@link SimulatedGateway} in a range of seeds, and checks that no gateway takes a session back (invariant I33). */
@@ -17,6 +19,7 @@ final class GatewayScenario {
     static final int UNTRUSTED = 109;
 
     private final Map<Long, Long> latestOpenedMicros = new HashMap<>();
+    private final Set<Long> movedSessions = new HashSet<>();
     private int connections;
 
     static boolean isPartOf(SimulationOptions options) {
@@ -64,6 +67,15 @@ final class GatewayScenario {
     /** Returns whether the client has reconnected successfully after a connection was accepted at the given time. */
     boolean isSuperseded(long sessionId, long acceptedMicros) {
         return latestOpenedMicros.getOrDefault(sessionId, 0L) > acceptedMicros;
+    }
+
+    /** Records that a gateway has left a member that still had the session, because another member has accepted it. */
+    void moved(long sessionId) {
+        movedSessions.add(sessionId);
+    }
+
+    boolean hasMoved(long sessionId) {
+        return movedSessions.contains(sessionId);
     }
 
     static Violation violation(int client, String what) {

@@ -43,6 +43,7 @@ final class Nemesis {
     }
 
     void start() {
+        stopped = false;
         if (!faults.isEmpty()) {
             long mean = world.options.faultMillis() * 1_000L;
             world.again(() -> chance.between(1, 2 * mean), () -> stopped, () -> strike(chance.of(faults)));

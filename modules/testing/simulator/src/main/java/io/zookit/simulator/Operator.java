@@ -31,6 +31,7 @@ final class Operator {
     }
 
     void start() {
+        stopped = false;
         if (world.options.faults().contains(Fault.RECONFIG)) {
             world.again(
                     () -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX),

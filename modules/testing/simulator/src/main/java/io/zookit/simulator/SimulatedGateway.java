@@ -43,6 +43,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private final ClientCodec codec = new ClientCodec();
     private final SessionRelay<SimulatedServer> relay;
     private final long openedMicros;
+    private final boolean hasTwin;
 
     /** Whether the only address is that of a load balancer. The relay knows it as the first server. */
     private final boolean balanced;
@@ -68,7 +69,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         this.number = number;
         this.client = client;
         this.first = first;
-        balanced = GatewayScenario.hasLoadBalancer(world.options) && !world.healed;
+        hasTwin = first != null;
+        balanced = GatewayScenario.hasLoadBalancer(world.options) && injectsFaults();
         InetSocketAddress address = Access.address(number);
         relay = new SessionRelay<>(
                 OPTIONS,
@@ -137,7 +139,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         first = null;
         SimulatedServer server = balanced ? chance.of(world.servers) : address;
         boolean untrusted = GatewayScenario.hasUntrustedGateway(world.options)
-                && !world.healed
+                && injectsFaults()
                 && chance.percent(UNTRUSTED_PERCENT);
         int source = untrusted ? GatewayScenario.UNTRUSTED : GatewayScenario.TRUSTED;
         MemberLink link = new MemberLink(world.network.connect(machine, server.machine()), untrusted);
@@ -174,7 +176,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     }
 
     private void end(@Nullable MemberLink link, MoveCause cause) {
-        if (link != null && cause != MoveCause.REQUESTED && !world.healed && chance.coin()) {
+        if (link != null && cause != MoveCause.REQUESTED && injectsFaults() && chance.coin()) {
             link.connection.abandon();
         } else if (link != null) {
             link.connection.close(true);
@@ -183,6 +185,9 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     @Override
     public void promote() {
+        if (acceptedMicros != Long.MAX_VALUE) {
+            world.gateways.moved(relay.sessionId());
+        }
         member = candidate;
         candidate = null;
     }
@@ -207,6 +212,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         }
         client.close(false);
         closed();
+    }
+
+    /** A client with a direct twin meets only the faults that the twin meets too. */
+    private boolean injectsFaults() {
+        return !world.healed && !hasTwin;
     }
 
     private void scheduleTick() {
@@ -317,7 +327,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                 acceptedMicros = world.agenda.nowMicros();
                 world.gateways.accepted(relay.sessionId(), openedMicros);
             }
-            if (!world.healed && !closed) {
+            if (injectsFaults() && !closed) {
                 injectFault(frame);
             }
         }

@@ -242,12 +242,25 @@ public final class Simulation {
             runFor(Nemesis.APART_MICROS_MAX);
             heal();
             if (TwinScenario.isPartOf(options)) {
-                new TwinScenario(world, this::runUntil).compare(members());
+                new TwinScenario(world, this::runUntil).compare(members(), this::injectFaultsAgain);
             } else {
                 availability.injectFault(members());
             }
             heal();
         }
+    }
+
+    private void injectFaultsAgain(long micros) {
+        world.healed = false;
+        nemesis.start();
+        operator.start();
+        failovers.start();
+        runFor(micros);
+        nemesis.stop();
+        operator.stop();
+        heal();
+        // Wait until the scheduled faults have expired.
+        runFor(Nemesis.APART_MICROS_MAX);
     }
 
     /** Checks that each server has released the memory of all requests (L22). Pings continue, so it may take a moment. */

@@ -44,6 +44,7 @@ final class TwinClient {
     private long lastZxid;
     private int lastXid;
     private long servedMicros;
+    private long longestGapMicros;
     private boolean lostConnection;
     private boolean lostSession;
     private boolean stopped;
@@ -88,9 +89,11 @@ final class TwinClient {
             } else if (frame instanceof ClientFrame.Reply reply) {
                 pending--;
                 lastZxid = Math.max(lastZxid, reply.zxid());
-                servedMicros = reply.error() == ErrorCode.OK ? receivedMicros : servedMicros;
+                if (reply.error() == ErrorCode.OK) {
+                    served();
+                }
             } else if (frame instanceof ClientFrame.Ping) {
-                servedMicros = receivedMicros;
+                served();
             }
         }
 
@@ -100,6 +103,12 @@ final class TwinClient {
             lostConnection |= connected;
             line = null;
         }
+    }
+
+    private void served() {
+        long now = world.agenda.nowMicros();
+        longestGapMicros = servedMicros == 0 ? 0 : Math.max(longestGapMicros, now - servedMicros);
+        servedMicros = now;
     }
 
     private void tick() {
@@ -171,6 +180,15 @@ final class TwinClient {
     /** Returns whether the client has had a successful response since the given time, or has lost its session. */
     boolean isSettledSince(long micros) {
         return lostSession || servedMicros > micros;
+    }
+
+    /** Returns the longest time between two successful responses. */
+    long longestGapMicros() {
+        return longestGapMicros;
+    }
+
+    boolean hasMoved() {
+        return world.gateways.hasMoved(sessionId);
     }
 
     boolean hasLostConnection() {

@@ -7,18 +7,19 @@ import io.zookit.simulator.world.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
  * Checks that a gateway is no worse than a direct connection (invariant L23). Each member starts with a gateway client and its direct twin, which
- * have the same load and timeout, and then one outage happens.
+ * have the same load and timeout, and then one outage or a series of random faults happens.
  */
 final class TwinScenario {
     static final long FIRST_SEED = 450_000_000;
 
     private static final long TIMEOUT_MICROS = 1_000L * TwinClient.TIMEOUT_MILLIS;
 
-    /** The outages. Consecutive seeds take them in turn. */
+    /** The outages. Even seeds take them in turn, and odd seeds inject random faults. */
     enum Outage {
         CRASH,
         PAUSE,
@@ -41,7 +42,8 @@ final class TwinScenario {
         this.world = world;
         this.runner = runner;
         this.chance = world.chance.named("twins");
-        this.machine = world.options.servers() + world.options.clients();
+        // The machine of the first client, which random partitions affect.
+        this.machine = world.options.servers();
     }
 
     /** Returns whether a run compares twins instead of injecting the single fault of {@link Availability}. */
@@ -51,8 +53,12 @@ final class TwinScenario {
                 && Deployment.of(options).sessionScope() != SessionScope.LOCAL;
     }
 
-    /** Runs the comparison on a healthy ensemble. */
-    void compare(List<SimulatedServer> members) {
+    /**
+     * Runs the comparison on a healthy ensemble.
+     *
+     * @param randomFaults injects the faults of the run for a number of microseconds, and waits until the ensemble has recovered
+     */
+    void compare(List<SimulatedServer> members, LongConsumer randomFaults) {
         for (int first = 0; first < members.size(); first++) {
             TwinClient.Load load = chance.of(List.of(TwinClient.Load.values()));
             pairs.add(new Twins(
@@ -60,26 +66,49 @@ final class TwinScenario {
                     new TwinClient(world, machine, members, first, load, true)));
         }
         settle();
-        runOutage(members);
-        settle();
-        for (Twins twins : pairs) {
-            require(
-                    twins.direct().hasLostSession() || !twins.relayed().hasLostSession(),
-                    twins.relayed(),
-                    "has lost its session, unlike its twin");
-            require(
-                    twins.direct().hasLostConnection() || !twins.relayed().hasLostConnection(),
-                    twins.relayed(),
-                    "has lost its connection, unlike its twin");
-            if (twins.direct().hasLostConnection() && !twins.relayed().hasLostConnection()) {
-                world.trace(0, "twins differ", 0, 0);
-            }
+        boolean random = world.options.seed() % 2 == 1;
+        if (random) {
+            long micros = chance.between(1, TIMEOUT_MICROS * 5 / 4);
+            situation = "after random faults for " + micros / 1_000 + " ms";
+            world.trace(0, "twins under random faults", 0, micros);
+            randomFaults.accept(micros);
+        } else {
+            runOutage(members);
         }
+        // Responses that the faults have delayed do not show that a session is still alive.
+        runner.runUntil(() -> false, TIMEOUT_MICROS / 6);
+        settle();
+        pairs.forEach(twins -> compare(twins.direct(), twins.relayed(), random));
         clients().forEach(TwinClient::stop);
     }
 
+    private void compare(TwinClient direct, TwinClient relayed, boolean random) {
+        count("pairs", true);
+        count("direct disconnected", direct.hasLostConnection());
+        count("direct expired", direct.hasLostSession());
+        count("gateway disconnected", relayed.hasLostConnection());
+        count("gateway expired", relayed.hasLostSession());
+        if (relayed.hasLostSession() && !direct.hasLostSession()) {
+            require(false, relayed, "has lost its session, unlike its twin, gap " + direct.longestGapMicros());
+        }
+        if (relayed.hasLostConnection() && !direct.hasLostConnection()) {
+            // After a move, the twins are on different members, and meet different faults.
+            require(
+                    random && relayed.hasMoved(),
+                    relayed,
+                    "has lost its connection, unlike its twin, gap " + direct.longestGapMicros());
+            count("only gateway disconnected", true);
+        }
+    }
+
+    private void count(String outcome, boolean happened) {
+        if (happened) {
+            world.trace(0, "twins: " + outcome, 0, 0);
+        }
+    }
+
     private void runOutage(List<SimulatedServer> members) {
-        Outage outage = Outage.values()[(int) (world.options.seed() % Outage.values().length)];
+        Outage outage = Outage.values()[(int) (world.options.seed() / 2 % Outage.values().length)];
         boolean ofAll = chance.percent(35);
         List<SimulatedServer> victims = ofAll ? members : List.of(chance.of(members));
         // If no member served until shortly before a timeout, chance would decide which twin is in time.
@@ -91,8 +120,6 @@ final class TwinScenario {
         runner.runUntil(() -> false, micros);
         world.network.heal();
         victims.forEach(SimulatedServer::start);
-        // Responses that the outage has delayed do not show that a session is still alive.
-        runner.runUntil(() -> false, TIMEOUT_MICROS / 6);
     }
 
     private void inject(Outage outage, SimulatedServer victim, long micros) {

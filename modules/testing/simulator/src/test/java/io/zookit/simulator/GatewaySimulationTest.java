@@ -22,7 +22,10 @@ class GatewaySimulationTest {
         for (TwinScenario.Outage outage : TwinScenario.Outage.values()) {
             assertTrue(counts.containsKey("twins " + outage), () -> outage + " did not happen: " + counts);
         }
-        assertTrue(counts.containsKey("twins differ"), "no gateway has hidden an outage");
+        assertTrue(counts.containsKey("twins under random faults"));
+        assertTrue(
+                counts.getOrDefault("twins: gateway disconnected", 0L) < counts.get("twins: direct disconnected"),
+                "no gateway has hidden an outage");
     }
 
     @Test

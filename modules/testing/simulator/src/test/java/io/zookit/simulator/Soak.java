@@ -3,6 +3,8 @@ package io.zookit.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
@@ -14,8 +16,10 @@ public final class Soak {
 
     private static final int STEPS = 8_000;
     private static final int FAILURES_MAX = 10;
+    private static final String TWINS = "twins: ";
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    private final Map<String, Long> twins = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
     private final long beginNanos = System.nanoTime();
     private long steps;
@@ -67,6 +71,11 @@ public final class Soak {
             stepsWithFaults += STEPS;
             recoveries += result.recoveries();
             answered += result.answered();
+            result.counts().forEach((event, count) -> {
+                if (event.startsWith(TWINS)) {
+                    twins.merge(event.substring(TWINS.length()), count, Long::sum);
+                }
+            });
         } catch (SimulationFailure failure) {
             String description =
                     "seed " + seed + ": " + Shrinker.shrink(failure, 40).getMessage();
@@ -92,5 +101,8 @@ public final class Soak {
                 answered,
                 failures.size(),
                 next);
+        if (!twins.isEmpty()) {
+            System.out.println(TWINS + twins);
+        }
     }
 }
