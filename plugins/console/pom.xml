@@ -26,6 +26,11 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-status</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-subtree</artifactId>
             <scope>provided</scope>
         </dependency>

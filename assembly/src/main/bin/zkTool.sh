@@ -32,7 +32,7 @@ fi
 # What speaks to a server may do so by TLS. All others leave these two to the plugins, each of which has its own.
 secure_modules=()
 case "$1" in
-  backup | restore | recover | undelete | top | status | move-leader | drain | member | reload | resync | purge | takeover) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
+  backup | restore | recover | undelete | top | session | owner | slow | status | move-leader | drain | member | reload | resync | purge | takeover) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
   shadow) [ "${2:-}" != init ] || secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
 esac
 # check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.
@@ -50,6 +50,11 @@ fi
 read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
+# These commands process little data, so they start faster without the optimizing compiler and a concurrent collector.
+tool_flags=()
+case "$1" in
+  status | session | owner | top | slow | move-leader | drain | member | reload) default_tool_flags ;;
+esac
 main=io.zookit.cli/io.zookit.cli.Main
 if [ "$1" = takeover ]; then
   main=io.zookit.takeover/io.zookit.takeover.Main
@@ -59,6 +64,7 @@ fi
 exec "${java_command[@]}" \
   "${heap_flags[@]}" \
   "${server_properties[@]}" \
+  "${tool_flags[@]}" \
   "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider" \
   "-Dslf4j.internal.verbosity=ERROR" \
   "${user_flags[@]}" \

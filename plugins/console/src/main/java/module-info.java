@@ -2,6 +2,7 @@
 module io.zookit.console {
     requires io.zookit.model;
     requires io.zookit.spi;
+    requires io.zookit.status;
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;

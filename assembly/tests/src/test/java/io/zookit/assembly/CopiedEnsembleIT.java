@@ -69,7 +69,7 @@ class CopiedEnsembleIT {
                 copies.start(copy.id());
                 List<String> written = Files.readAllLines(copy.configuration());
                 assertEquals(2, copy.process().exitCode(), copy.text());
-                assertTrue(copy.text().contains("zkTool.sh members --replace"), copy.text());
+                assertTrue(copy.text().contains("zkTool.sh stored-membership --replace"), copy.text());
                 assertEquals(written, Files.readAllLines(copy.configuration()));
                 assertEquals(
                         List.of("data", "logs", "zoo.cfg"),

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,9 @@ final class Manual {
         return blocks.get(section).remove();
     }
 
-    void assertRunbookWasRun() {
+    /** Asserts that all commands were run, except those in the sections of another test. */
+    void assertRunbookWasRun(List<String> exceptSections) {
+        exceptSections.forEach(blocks::remove);
         blocks.values().removeIf(Deque::isEmpty);
         assertEquals(Map.of(), blocks, "commands that were not run");
     }

@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.client.ZKClientConfig;
 
@@ -34,6 +37,8 @@ final class ProductionEnsemble {
     /** Supplies only ports and directories. */
     private final Ensemble layout;
 
+    private int adminPort;
+
     ProductionEnsemble(Path directory) throws Exception {
         this.directory = directory;
         isRoot = Files.getAttribute(directory, "unix:uid").equals(0);
@@ -52,10 +57,9 @@ final class ProductionEnsemble {
         set("PATH", installed.directory().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         set("SERVERS", servers());
         set("ZK_AUTH", "digest:super:secret");
-        set(
-                "CLIENT_JVMFLAGS",
-                "-Dzookeeper.client.secure=true -Dzookeeper.ssl.keyStore.location=" + operator
-                        + " -Dzookeeper.ssl.trustStore.location=" + operator);
+        set("ZK_CERT", operator.resolve("tls.crt"));
+        set("ZK_KEY", Files.move(operator.resolve("tls.key"), operator.resolve("operator-key.pem")));
+        set("ZK_CACERT", operator.resolve("ca.crt"));
     }
 
     void start() throws Exception {
@@ -68,6 +72,12 @@ final class ProductionEnsemble {
         try (Client client = connect(servers())) {
             client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
         }
+    }
+
+    /** Gives server 1 an admin port, and returns it. Call before the start. */
+    int enableAdminPort() {
+        adminPort = Server.freePort();
+        return adminPort;
     }
 
     String servers() {
@@ -104,6 +114,20 @@ final class ProductionEnsemble {
         return client;
     }
 
+    /** Starts a Curator client with the credentials of a user. */
+    CuratorFramework curator(int id, String user, int timeoutMillis) {
+        CuratorFramework client = CuratorFrameworkFactory.builder()
+                .connectString(address(id))
+                .ensembleTracker(false)
+                .sessionTimeoutMs(timeoutMillis)
+                .zkClientConfig(clientSettings)
+                .authorization("digest", Client.bytes(user + ":password"))
+                .retryPolicy(new RetryOneTime(0))
+                .build();
+        client.start();
+        return client;
+    }
+
     /** Adds a line to all configurations that are written from now on. */
     void addCommonLine(String line) {
         commonLines.add(line);
@@ -120,7 +144,7 @@ final class ProductionEnsemble {
         List<String> changes = new ArrayList<>(commonLines);
         IDS.forEach(member -> changes.add(serverLine(member)));
         changes.add("secureClientPort=" + layout.member(id).clientPort());
-        changes.add("admin.enableServer=false");
+        changes.add(id == 1 && adminPort != 0 ? "admin.serverPort=" + adminPort : "admin.enableServer=false");
         if (id == 3) {
             // Covers both storages. The tools can correct checksums only in this format.
             changes.add("plugin.storage=files");

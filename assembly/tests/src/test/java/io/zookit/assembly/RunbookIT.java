@@ -69,7 +69,7 @@ class RunbookIT {
         splitBrain();
         membership();
         majorityLostWithoutReconfiguration();
-        manual.assertRunbookWasRun();
+        manual.assertRunbookWasRun(DiagnosticsIT.SECTIONS);
     }
 
     private void credentials() throws Exception {

@@ -63,6 +63,11 @@ final class QueryHandler {
             case "earlier" -> history.query("znodes", visitors.reader(request), request);
             case "sessions" -> json(tables.sessions(filter));
             case "watches" -> bulk.run(() -> json(tables.watches(filter)));
+            case "diagnostics" -> {
+                Diagnostics diagnostics =
+                        new Diagnostics(visitors.reader(request).znodes());
+                yield bulk.run(() -> json(diagnostics.view(parameters)));
+            }
             case "status" -> json(tables.status());
             case "members" -> json(tables.members());
             case "metrics" -> json(tables.metrics());

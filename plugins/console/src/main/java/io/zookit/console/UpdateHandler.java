@@ -60,6 +60,8 @@ final class UpdateHandler {
             case "acl" -> setAcl(visitors.writer(request).znodes(), request);
             case "delete" -> delete(visitors.writer(request).znodes(), request.parameters());
             case "import" -> importPart(visitors.writer(request).znodes(), request);
+            case "close-session" ->
+                json(new Diagnostics(visitors.writer(request).znodes()).close(request.parameters()));
             case "undelete" -> history.undelete(visitors.writer(request), request);
             default -> throw new RefusedException(RefusedException.NOT_FOUND, "unknown action: " + name);
         };

@@ -95,6 +95,18 @@ final class Znodes implements AutoCloseable {
         return client.attempt(request);
     }
 
+    /** Sends a control request, and returns the body of its response. */
+    JuteReader control(int action, long argument, byte[] payload) {
+        Response response = client.control(action, argument, payload);
+        if (response.code() == ErrorCode.NO_AUTH) {
+            throw new RefusedException(
+                    RefusedException.FORBIDDEN,
+                    "this view is for operators; log in as a superuser, or as a user who may write "
+                            + ZnodePath.CONFIG);
+        }
+        return check(response, "the query");
+    }
+
     /** Pipelines one read for each path, and returns the responses in order. */
     Iterable<Response> sendAll(OpCode operation, List<String> paths) {
         return client.sendAll(operation, paths);

@@ -1,6 +1,7 @@
 // The page: its views, the URL that selects them, and the login.
 
 import {MetricsView} from './charts.js';
+import {DiagnosticsView} from './diagnostics.js';
 import {ask, byId, confirmDiscard, element, hasUnsavedDialog, told} from './dom.js';
 import {startLiveUpdates} from './live.js';
 import {Overview} from './overview.js';
@@ -13,7 +14,7 @@ import {FilteredTable, SESSIONS, WATCHES} from './tables.js';
 import {Tree} from './tree.js';
 import {ZnodeView} from './znode.js';
 
-const TABS = ['overview', 'znodes', 'sessions', 'watches', 'metrics'];
+const TABS = ['overview', 'znodes', 'sessions', 'watches', 'metrics', 'diagnostics'];
 const CHART_MILLIS = 2500;
 
 /** The user and their permissions; empty until the server has responded. */
@@ -27,6 +28,7 @@ const tree = new Tree(byId('tree'), path => place().tab === 'znodes' && go(place
 const znode = new ZnodeView(byId('znode'), go, path => tree.reveal(path));
 const sessions = new FilteredTable(byId('sessions'), 'sessions', SESSIONS);
 const watches = new FilteredTable(byId('watches'), 'watches', WATCHES);
+const diagnostics = new DiagnosticsView(byId('diagnostics'));
 const samples = new Samples();
 const panels = {overview: new ChartPanel(samples, CHARTS.slice(0, 6)), metrics: new ChartPanel(samples, CHARTS)};
 const overview = new Overview(byId('overview'), panels.overview.box);
@@ -103,6 +105,7 @@ async function show(fromTree = false) {
   switch (tab) {
     case 'sessions': return sessions.show();
     case 'watches': return watches.show();
+    case 'diagnostics': return diagnostics.show();
     case 'znodes':
       last = {view, path};
       return visitor.reads ? showZnode(view, path, fromTree) : showClosed();

@@ -510,6 +510,16 @@ public final class Client implements AutoCloseable {
     }
 
     /**
+     * Sends a control request that has no method of its own, and returns the body of its response. {@code docs/internals/protocol.md} describes the
+     * actions. Requires a Zookit server and write permission on {@code /zookeeper/config}.
+     */
+    public CompletableFuture<byte[]> control(int action, long argument, byte[] payload) {
+        return sender.control(
+                ControlRequest.encode(OptionalLong.empty(), action, argument, payload),
+                response -> response.readRaw(response.remaining()));
+    }
+
+    /**
      * Makes the connected server read its configuration file again and apply the changes of its limits and superusers.
      * Requires a Zookit server and write permission on {@code /zookeeper/config}, or a superuser if the server skips ACLs.
      *

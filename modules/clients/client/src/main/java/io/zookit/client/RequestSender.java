@@ -58,7 +58,11 @@ final class RequestSender implements StreamCalls.SessionThreads {
     }
 
     <T> CompletableFuture<T> control(OptionalLong serverId, int action, long argument, Call.Decoder<T> decoder) {
-        Call<T> call = call(OpCode.NOTIFICATION, "", Requests.control(serverId, action, argument), decoder);
+        return control(ControlRequest.encode(serverId, action, argument, new byte[0]), decoder);
+    }
+
+    <T> CompletableFuture<T> control(byte[] body, Call.Decoder<T> decoder) {
+        Call<T> call = call(OpCode.NOTIFICATION, "", body, decoder);
         call.number = ControlRequest.NUMBER;
         return send(call);
     }

@@ -4,12 +4,10 @@ import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
-import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes request bodies and decodes response bodies of the client protocol. */
@@ -83,14 +81,6 @@ final class Requests {
     }
 
     /** @param serverId the only member that may execute the request, or empty for any server */
-    static byte[] control(OptionalLong serverId, int action, long argument) {
-        JuteWriter body = new JuteWriter(SMALL_BYTES);
-        body.writeInt(serverId.isPresent() ? action | ControlRequest.NAMES_MEMBER : action);
-        body.writeLong(argument);
-        serverId.ifPresent(body::writeLong);
-        return body.toByteArray();
-    }
-
     static Data data(JuteReader body) {
         byte[] bytes = body.readBuffer();
         return new Data(bytes, body.readStat());

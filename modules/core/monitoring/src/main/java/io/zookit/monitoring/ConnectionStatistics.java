@@ -2,12 +2,14 @@ package io.zookit.monitoring;
 
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.words.ServerFacts.Latency;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Per-connection statistics, as reported by {@code cons}. Not thread-safe; used only by the state thread. */
 public final class ConnectionStatistics {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NONE = -1;
+    private static final long RATE_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private long received;
     private long sent;
@@ -20,6 +22,12 @@ public final class ConnectionStatistics {
     private long latencyNanosMax;
     private long latencyNanosSum;
     private long answered;
+
+    // The request rate covers the current period and the one before it.
+    private long rateStartNanos;
+    private long periodStartNanos;
+    private int inPeriod;
+    private int inEarlierPeriod;
 
     /** Creates empty statistics. */
     public ConnectionStatistics() {}
@@ -52,6 +60,18 @@ public final class ConnectionStatistics {
         latencyNanosMax = Math.max(latencyNanosMax, latencyNanos);
         latencyNanosSum += latencyNanos;
         answered++;
+        if (inPeriod == 0 || nowNanos - periodStartNanos >= RATE_PERIOD_NANOS) {
+            rateStartNanos = inPeriod == 0 ? nowNanos : periodStartNanos;
+            periodStartNanos = nowNanos;
+            inEarlierPeriod = inPeriod;
+            inPeriod = 0;
+        }
+        inPeriod++;
+    }
+
+    /** Returns the rate of the requests, including pings, over about the last 10 to 20 seconds. */
+    public double requestsPerSecond(long nowNanos) {
+        return ((double) inPeriod + inEarlierPeriod) / Math.max(1, (nowNanos - rateStartNanos) / 1e9);
     }
 
     /** Resets the statistics, for {@code crst}. */

@@ -8,22 +8,31 @@ import io.zookit.tree.Znode;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.MemberQuery;
 import io.zookit.wire.ReloadReportCodec;
+import java.util.Objects;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Handles an operator's request to transfer leadership or to drain a server ({@link ControlRequest}). The request acts
+ * Handles an operator's request to query, drain or reload a server, or to transfer the leadership ({@link ControlRequest}). The request acts
  * on the server that receives it, unless it names another one, and creates no transaction. Like a reconfiguration, it requires write permission on
  * {@code /zookeeper/config}.
  */
 final class ControlOperation implements ReadOperation<ControlOperation.Control> {
     /** @param serverId the only member that may execute the request, or empty for any server */
-    record Control(int action, long argument, OptionalLong serverId) implements RequestBody {}
+    record Control(
+            int action,
+            long argument,
+            OptionalLong serverId,
+            @Nullable MemberQuery query) implements RequestBody {}
 
     private final MemberControl member;
     private final ReloadControl reloads;
+    private final QueryControl queries;
 
-    ControlOperation(MemberControl member, ReloadControl reloads) {
+    ControlOperation(MemberControl member, ReloadControl reloads, QueryControl queries) {
+        this.queries = queries;
         this.reloads = reloads;
         this.member = member;
     }
@@ -41,7 +50,8 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
         return new Control(
                 action & ~ControlRequest.NAMES_MEMBER,
                 argument,
-                named ? OptionalLong.of(body.readLong()) : OptionalLong.empty());
+                named ? OptionalLong.of(body.readLong()) : OptionalLong.empty(),
+                (action & ~ControlRequest.NAMES_MEMBER) == ControlRequest.QUERY ? MemberQuery.read(body) : null);
     }
 
     @Override
@@ -49,6 +59,9 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
         Znode config = context.find(ZnodePath.CONFIG);
         Caller caller = context.caller();
         if (config == null || !context.access().mayOperate(config.acl(), caller.identities())) {
+            if (request.query() != null) {
+                queries.denied(request.query(), caller);
+            }
             return ErrorCode.NO_AUTH;
         }
         if (request.serverId().isPresent() && !member.hasId(request.serverId().getAsLong())) {
@@ -61,6 +74,12 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
                 argument == 0 || argument == 1 ? member.drain(argument == 1, caller) : ErrorCode.BAD_ARGUMENTS;
             case ControlRequest.RELOAD -> startReload(argument, caller, reply);
             case ControlRequest.RELOAD_RESULT -> writeReport(argument, reply);
+            case ControlRequest.QUERY ->
+                writeId(queries.start(argument, Objects.requireNonNull(request.query()), caller), reply);
+            case ControlRequest.QUERY_RESULT -> {
+                reply.writeBuffer(queries.takeResult(argument));
+                yield ErrorCode.OK;
+            }
             default -> ErrorCode.UNIMPLEMENTED;
         };
     }
@@ -69,7 +88,10 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
         if (argument != 0 && argument != 1) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        OptionalLong id = reloads.start(argument == 1, caller);
+        return writeId(reloads.start(argument == 1, caller), reply);
+    }
+
+    private static ErrorCode writeId(OptionalLong id, JuteWriter reply) {
         id.ifPresent(reply::writeLong);
         return id.isPresent() ? ErrorCode.OK : ErrorCode.THROTTLED_OP;
     }

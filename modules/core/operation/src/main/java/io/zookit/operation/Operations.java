@@ -23,14 +23,14 @@ public final class Operations {
 
     /** Registers the operations of the client protocol and its extensions. */
     public Operations(MemberControl member, Extensions extensions) {
-        this(member, ReloadControl.NONE, extensions);
+        this(member, ReloadControl.NONE, QueryControl.NONE, extensions);
     }
 
-    /** Creates the operations of a server that can reload its configuration. */
-    public Operations(MemberControl member, ReloadControl reloads, Extensions extensions) {
+    /** Creates the operations of a server that can reload its configuration and run queries. */
+    public Operations(MemberControl member, ReloadControl reloads, QueryControl queries, Extensions extensions) {
         this.extensions = extensions;
         extendedMultiRead = new ExtendedMultiReadOperation(extensions);
-        control = new ControlOperation(member, reloads);
+        control = new ControlOperation(member, reloads, queries);
         Map<OpCode, WriteOperation<?>> partsOfMulti = new EnumMap<>(OpCode.class);
         List<WriteOperation<?>> writes = List.of(
                 new CreateOperation(OpCode.CREATE),

@@ -6,6 +6,7 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
     private final int frameBytes;
     private final byte @Nullable [] undecoded;
     private int heapBytes;
+    private int queuedMillis;
 
     /**
      * Creates a request.
@@ -161,5 +163,15 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
     /** Returns the raw body if the request is to be forwarded to the leader, and {@code null} otherwise. */
     public final byte @Nullable [] undecoded() {
         return undecoded;
+    }
+
+    /** Records when the request leaves its connection's queue, on the monotonic clock. */
+    public final void started(long nowNanos) {
+        queuedMillis = (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - receivedNanos));
+    }
+
+    /** Returns how long the request waited until it was {@link #started}. */
+    public final int queuedMillis() {
+        return queuedMillis;
     }
 }

@@ -32,6 +32,8 @@ import io.zookit.pipeline.prepare.PrepareStage;
 import io.zookit.pipeline.prepare.RelayTickets;
 import io.zookit.pipeline.prepare.RequestRouter;
 import io.zookit.pipeline.prepare.StartConditions;
+import io.zookit.pipeline.query.MemberMailbox;
+import io.zookit.pipeline.query.MemberQueries;
 import io.zookit.pipeline.reload.LiveSettings;
 import io.zookit.pipeline.reload.ReloadRequests;
 import io.zookit.pipeline.role.MemberController;
@@ -54,6 +56,7 @@ final class ClientStages {
     final FourLetterCommandRunner commandRunner;
     final @Nullable MemberController controller;
     final ReloadRequests reloads;
+    final MemberQueries queries;
     final AuthenticateStage authenticate;
     final DecodeStage decode;
     final AcceptStage accept;
@@ -77,6 +80,7 @@ final class ClientStages {
         RunQueue runQueue = state.runQueue;
 
         // Commands of operators.
+        long serverId = options.description().machine().serverId();
         commandRunner = new FourLetterCommandRunner(
                 options.description().machine(),
                 role.isStandalone() ? callback -> callback.accept(null) : server.ensemble()::facts,
@@ -86,7 +90,7 @@ final class ClientStages {
         controller = role.isStandalone()
                 ? null
                 : new MemberController(
-                        options.description().machine().serverId(),
+                        serverId,
                         role,
                         server.ensemble(),
                         this::connections,
@@ -94,6 +98,8 @@ final class ClientStages {
                         state.tasks,
                         state.attributes);
         reloads = new ReloadRequests(parts.threads().apply("reload"), parts.random());
+        MemberMailbox mailbox = new MemberMailbox(server, state.channel, state.attributes, serverId);
+        queries = new MemberQueries(clock, serverId, mailbox, state.tasks, state.audit);
 
         // ACCEPT, DECODE and AUTHENTICATE.
         RequestRing ring = new RequestRing(options.requestRingSize());
@@ -101,7 +107,7 @@ final class ClientStages {
         authenticate = new AuthenticateStage(
                 ring.ring(), executor, state.schemes, state.grants, clock, options.authTimeoutMillis(), authThreads);
         Operations operations = new Operations(
-                controller == null ? MemberControl.NONE : controller, reloads, state.extensions.extensions());
+                controller == null ? MemberControl.NONE : controller, reloads, queries, state.extensions.extensions());
         decode = new DecodeStage(
                 ring.ring(),
                 operations,
@@ -172,13 +178,10 @@ final class ClientStages {
                 TimedTask.of(now -> commandRunner.continueResponses(), commandRunner::nextDeadlineMillis),
                 state.relays,
                 tickets,
+                mailbox,
+                queries,
                 state.heap,
-                new LargeWritePermit(
-                        server,
-                        state.channel,
-                        decode.paused(),
-                        options.description().machine().serverId(),
-                        state.sessions.isShadow()),
+                new LargeWritePermit(server, state.channel, decode.paused(), serverId),
                 new PoolDemand(server.state(), memory, accept.connections(), state.voterBudgets::withhold),
                 new MemoryShedder(
                         memory,

@@ -300,7 +300,8 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void channelOpened(Set<Integer> types) {
-        stages.channel.opened(types);
+        // A shadow sends no request to the leader.
+        stages.channel.opened(stages.sessions.isShadow() ? Set.of() : types);
     }
 
     @Override

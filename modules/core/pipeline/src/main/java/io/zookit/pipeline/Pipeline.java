@@ -14,6 +14,7 @@ import io.zookit.pipeline.inspection.PipelineFacts;
 import io.zookit.pipeline.inspection.PipelineMetrics;
 import io.zookit.pipeline.limits.LowerDataLimit;
 import io.zookit.pipeline.log.LogEvent;
+import io.zookit.pipeline.query.QueryExecutor;
 import io.zookit.pipeline.reload.LiveSettings;
 import io.zookit.pipeline.schedule.CycleTimer;
 import io.zookit.pipeline.schedule.RunningTask;
@@ -37,10 +38,12 @@ import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.MemberQuery;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -126,6 +129,7 @@ public final class Pipeline implements AutoCloseable {
                 new PipelineMetrics(
                         parts.clock(), recovered, clients.authenticate, clients.connectRate::dropProbability));
         clients.commandRunner.setFacts(facts);
+        clients.queries.handler(new QueryExecutor(facts, stages.attributes, stages.responses.slowRequests())::execute);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 ensemble == null ? callback -> callback.accept(null) : ensemble::facts;
         this.inspection = new Inspection(
@@ -249,6 +253,11 @@ public final class Pipeline implements AutoCloseable {
     /** See {@link Administration#rewriteSnapshot}. */
     public long rewriteSnapshot() {
         return administration.rewriteSnapshot();
+    }
+
+    /** See {@link MemberQueries#submit}. */
+    public CompletableFuture<byte[]> query(long serverId, MemberQuery query) {
+        return clients.queries.submit(serverId, query);
     }
 
     /** Sets the reloader that authorized clients can invoke. */

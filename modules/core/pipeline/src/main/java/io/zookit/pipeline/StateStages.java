@@ -100,6 +100,7 @@ final class StateStages {
     final DiskSpaceMonitor diskSpace;
     final RunQueue runQueue;
     final ReplyStage replies;
+    final AuditedWrites audit;
     final ResponseSequencer responses;
     final RingBuffer<LogEvent> logRing;
     final LogQueue logQueue;
@@ -169,7 +170,7 @@ final class StateStages {
         runQueue = new RunQueue();
         replies = new ReplyStage(
                 statistics, memory, violations, limits.requiredSchemes().contains(AuthenticateStage.SASL));
-        AuditedWrites audit = new AuditedWrites(parts.audit(), access);
+        audit = new AuditedWrites(parts.audit(), access);
         UsageSamples usage = new UsageSamples(users, state::tree, state.watches(), clock.monotonicNanos());
         responses = new ResponseSequencer(server, access, replies, memory, runQueue, requestLimits, audit, usage);
 

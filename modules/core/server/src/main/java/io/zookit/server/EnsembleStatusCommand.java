@@ -1,13 +1,18 @@
 package io.zookit.server;
 
 import io.zookit.monitoring.Inspection;
+import io.zookit.pipeline.Pipeline;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.status.MemberStatus;
 import io.zookit.status.MembershipLookup;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.StatusCollector;
+import io.zookit.status.query.Fields;
+import io.zookit.status.query.StatusQuery;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +27,16 @@ final class EnsembleStatusCommand {
     private static final int PROBE_MILLIS = 2_000;
     private static final long REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    private final Pipeline pipeline;
     private final Inspection inspection;
     private final ThreadFactory threads;
     private @Nullable StatusCollector collector;
     private @Nullable CommandAnswer last;
     private long lastNanos;
 
-    EnsembleStatusCommand(Inspection inspection, ThreadFactory threads) {
-        this.inspection = inspection;
+    EnsembleStatusCommand(Pipeline pipeline, ThreadFactory threads) {
+        this.pipeline = pipeline;
+        this.inspection = pipeline.inspection();
         this.threads = threads;
     }
 
@@ -47,10 +54,9 @@ final class EnsembleStatusCommand {
 
     private CommandAnswer collect() {
         if (collector == null) {
-            // The server has no TLS client, so it cannot probe a member that has only a TLS port. For such a member,
-            // the collector uses the status that the leader reports.
+
             collector = new StatusCollector(
-                    new SocketNetwork(null, PROBE_MILLIS), MembershipLookup.NONE, threads, System::currentTimeMillis);
+                    new SocketNetwork(null, PROBE_MILLIS), new RelayedLookup(), threads, System::currentTimeMillis);
         }
         InetSocketAddress clients = inspection.clientAddress();
         Endpoint self = new Endpoint(clients.getHostString(), clients.getPort());
@@ -60,6 +66,22 @@ final class EnsembleStatusCommand {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new ServerBusyException("the calling thread was interrupted");
+        }
+    }
+
+    /** The server has no TLS client, so it queries a member that has only a TLS port through the leader. */
+    private final class RelayedLookup implements MembershipLookup {
+        @Override
+        public Optional<Identity> identify(Endpoint server) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<MemberStatus> relayed(long serverId) {
+            return pipeline.query(serverId, StatusQuery.PUBLIC)
+                    .thenApply(json -> StatusQuery.status(Fields.parse(json)))
+                    .completeOnTimeout(Optional.empty(), PROBE_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
+import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.snapshot.RecoveryProgress;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
@@ -48,11 +49,11 @@ final class ServerWatch implements WatchedServer {
     }
 
     /** Records that the server accepts clients. From now on, queries are delegated to the pipeline. */
-    void serves(Inspection running, StateAccess data, InProcessTransport clients, ThreadFactory probeThreads) {
-        ensembleStatus = new EnsembleStatusCommand(running, probeThreads);
-        state = data;
+    void serves(Pipeline pipeline, InProcessTransport clients, ThreadFactory probeThreads) {
+        ensembleStatus = new EnsembleStatusCommand(pipeline, probeThreads);
+        state = pipeline.state();
         door = clients;
-        inspection = running;
+        inspection = pipeline.inspection();
     }
 
     /**

@@ -198,7 +198,7 @@ public final class ZookitServer implements AutoCloseable {
         watched.setDataState(pipeline::dataState);
         watched.setHistory(
                 new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock()));
-        watched.serves(pipeline.inspection(), pipeline.state(), transport, new NamedThreads(name, "status"));
+        watched.serves(pipeline, transport, new NamedThreads(name, "status"));
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);
             running.push(pauses.start(new NamedThreads(name, "pause-monitor"))::stop);

@@ -24,6 +24,7 @@ public final class Session<C> {
     private final long id;
     private int timeoutMillis;
     private int loggedTimeoutMillis;
+    private long createdMillis;
 
     // Only apply() changes these.
     private SessionState state;
@@ -181,6 +182,16 @@ public final class Session<C> {
     /** Records the timeout of an applied createSession transaction. */
     public void loggedTimeoutMillis(int logged) {
         loggedTimeoutMillis = logged;
+    }
+
+    /** Returns when the session was created, in milliseconds since 1970, or 0 if this server has loaded it from storage. */
+    public long createdMillis() {
+        return createdMillis;
+    }
+
+    /** Records the time of the creation. The first call counts, so that an upgraded session keeps its age. */
+    public void created(long wallMillis) {
+        createdMillis = createdMillis == 0 ? wallMillis : createdMillis;
     }
 
     @Override

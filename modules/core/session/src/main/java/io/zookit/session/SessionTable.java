@@ -3,6 +3,7 @@ package io.zookit.session;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTable<C> implements Iterable<Session<C>> {
     /** Sorted by id, so that the iteration order is the same on every server. */
-    private final Map<Long, Session<C>> sessions = new TreeMap<>();
+    private final NavigableMap<Long, Session<C>> sessions = new TreeMap<>();
 
     /** Creates an empty table. */
     public SessionTable() {}
@@ -56,6 +57,12 @@ public final class SessionTable<C> implements Iterable<Session<C>> {
      */
     public @Nullable Session<C> remove(long id) {
         return sessions.remove(id);
+    }
+
+    /** Returns the session with the lowest id above the given one, in signed order, or {@code null} if there is none. */
+    public @Nullable Session<C> next(long id) {
+        Map.Entry<Long, Session<C>> entry = sessions.higherEntry(id);
+        return entry == null ? null : entry.getValue();
     }
 
     /** Removes all sessions. */

@@ -48,7 +48,7 @@ final class CopiedData {
         }
         return "this server's data was copied from another host: the members stored with it are " + hosts(stored)
                 + ", and the configuration names " + hosts(configured)
-                + ". Nothing was changed. To create a new ensemble with the copies, run zkTool.sh members"
+                + ". Nothing was changed. To create a new ensemble with the copies, run zkTool.sh stored-membership"
                 + " --replace zoo.cfg on each of its hosts, then start the servers";
     }
 

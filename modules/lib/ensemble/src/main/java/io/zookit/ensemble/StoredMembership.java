@@ -61,7 +61,7 @@ public final class StoredMembership {
             LOG.warn(
                     "Using the stored membership (version {}: {}) instead of the configured one (version"
                             + " {}: {}). Change the membership with reconfig, not by editing files. If this data"
-                            + " was copied from another ensemble, update its membership with zkTool.sh members",
+                            + " was copied from another ensemble, update its membership with zkTool.sh stored-membership",
                     Long.toHexString(counts.version()),
                     CopiedData.hosts(counts),
                     Long.toHexString(configured.version()),

@@ -60,7 +60,7 @@ class CopiedDataTest {
         assertNotNull(problem);
         assertTrue(problem.contains("server.1 at old.invalid:1, server.2 at other.invalid:1,"), problem);
         assertTrue(problem.contains("server.1 at 127.0.0.1:1, server.2 at new.invalid:1."), problem);
-        assertTrue(problem.contains("zkTool.sh members --replace"), problem);
+        assertTrue(problem.contains("zkTool.sh stored-membership --replace"), problem);
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.zookit.status;
 
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +49,17 @@ final class MemberProbe {
                 : Optional.empty();
         MemberStatus report = extended.isPresent() ? markWithheld(extended.get()) : standard(server, srvr, version);
         return Observation.of(server, identified(server, report), null);
+    }
+
+    /** Replaces the observation of a member that runs but cannot be probed, if another member relays its status. */
+    Observation relayed(Observation seen) {
+        Long id = seen.id();
+        Endpoint address = seen.address();
+        return id == null || address == null || seen.state() != MemberState.UNKNOWN
+                ? seen
+                : lookup.relayed(id)
+                        .map(report -> Observation.of(address, report, null))
+                        .orElse(seen);
     }
 
     /** Marks the report of an earlier build that withholds its figures, and has no alarms to replace them. */
@@ -122,6 +134,11 @@ final class MemberProbe {
             return report;
         }
         MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
+        MemberStatus details = found.get().details();
+        // Behind a load balancer, the session may have reached another member.
+        if (details != null && Objects.equals(details.number(Field.ID), report.number(Field.ID))) {
+            completed.addMissing(details);
+        }
         if (report.number(Field.ID) == null) {
             int idByte = found.get().idByte();
             long id = EnsembleConfig.parse(found.get().config())

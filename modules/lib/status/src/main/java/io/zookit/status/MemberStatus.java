@@ -206,6 +206,11 @@ public final class MemberStatus {
             return put(field.key(), value);
         }
 
+        /** Adds the fields of another status that are not set yet. */
+        void addMissing(MemberStatus other) {
+            other.values.forEach(values::putIfAbsent);
+        }
+
         /** Sets a field about another member. */
         public Builder peer(long id, PeerField field, @Nullable Object value) {
             return put(field.key(id), value);

@@ -142,7 +142,8 @@ public final class StatusCollector {
                     local);
         }
         all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
-        return new Assessment(adoptConfig(all), all, self).status(wallMillis.getAsLong());
+        List<Observation> completed = local == null ? all : tasks.map(all, probe::relayed, seen -> seen);
+        return new Assessment(adoptConfig(completed), completed, self).status(wallMillis.getAsLong());
     }
 
     /** Adds the serving members that only a server in another epoch than the leader's lists in its membership. */

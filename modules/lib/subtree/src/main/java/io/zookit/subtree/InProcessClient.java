@@ -8,9 +8,11 @@ import io.zookit.model.ZnodePath;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.wire.ControlRequest;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -88,6 +90,15 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
                             : response;
                 })
                 .iterator();
+    }
+
+    /** Sends a {@link ControlRequest}, and returns its response even if that is an error. The server bounds its size. */
+    public Response control(int action, long argument, byte[] payload) {
+        return await(session()
+                .sendRequest(
+                        ControlRequest.NUMBER,
+                        ControlRequest.encode(OptionalLong.empty(), action, argument, payload),
+                        length -> true));
     }
 
     private LongPredicate newBudget() {
@@ -169,7 +180,7 @@ public final class InProcessClient implements ZnodeSession, AutoCloseable {
     }
 
     private CompletableFuture<Response> send(ZnodeRequest request, LongPredicate budget) {
-        return session().sendRequest(request.operation(), request.body(), budget);
+        return session().sendRequest(request.operation().code(), request.body(), budget);
     }
 
     private synchronized InProcessSession session() {

@@ -90,7 +90,7 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
             body.writeBuffer(credentials);
             // If the credentials are rejected, the session ends.
             CompletableFuture<Response> unused =
-                    sendRequest(Xid.AUTH, OpCode.AUTH, body.toByteArray(), length -> false);
+                    sendRequest(Xid.AUTH, OpCode.AUTH.code(), body.toByteArray(), length -> false);
         }
     }
 
@@ -99,13 +99,13 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
      *
      * @param budget receives the length of the response, and returns whether there is memory for it
      */
-    synchronized CompletableFuture<Response> sendRequest(OpCode operation, byte[] body, LongPredicate budget) {
+    synchronized CompletableFuture<Response> sendRequest(int opcode, byte[] body, LongPredicate budget) {
         lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
-        return sendRequest(lastXid, operation, body, budget);
+        return sendRequest(lastXid, opcode, body, budget);
     }
 
     private synchronized CompletableFuture<Response> sendRequest(
-            int xid, OpCode operation, byte[] body, LongPredicate budget) {
+            int xid, int opcode, byte[] body, LongPredicate budget) {
         CompletableFuture<Response> response = new CompletableFuture<>();
         Connection connection = server;
         if (end != null || connection == null) {
@@ -116,7 +116,7 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
         JuteWriter request = new JuteWriter(SMALL_BYTES + body.length);
         int frame = request.beginFrame();
         request.writeInt(xid);
-        request.writeInt(operation.code());
+        request.writeInt(opcode);
         request.writeRaw(body, 0, body.length);
         request.endFrame(frame);
         calls.add(new Call(xid, budget, response));
@@ -210,6 +210,6 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     /** Ends the session. The server then closes the connection. */
     @Override
     public void close() {
-        CompletableFuture<Response> unused = sendRequest(OpCode.CLOSE_SESSION, new byte[0], length -> false);
+        CompletableFuture<Response> unused = sendRequest(OpCode.CLOSE_SESSION.code(), new byte[0], length -> false);
     }
 }

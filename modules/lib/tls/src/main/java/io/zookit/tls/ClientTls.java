@@ -29,6 +29,7 @@ public final class ClientTls {
     private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
 
     private static final String KEYS = "ssl.keyStore";
+    private static final String KEY_LOCATION = KEYS + ".keyLocation";
     private static final String AUTHORITIES = "ssl.trustStore";
 
     private final Optional<StoreSettings> keys;
@@ -61,6 +62,7 @@ public final class ClientTls {
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
         all.addAll(StoreSettings.declared(KEYS, prefix));
+        all.add(new Setting(KEY_LOCATION, null, "The private key of a PEM certificate."));
         all.addAll(StoreSettings.declared(AUTHORITIES, prefix));
         all.addAll(TlsRules.declaredForClients(prefix));
         Revocation.declared(prefix).forEach(check -> all.add(check.withDefault("false")));
@@ -78,7 +80,8 @@ public final class ClientTls {
         Revocation revocation = Revocation.read(settings, prefix, authorities.isPresent());
         try {
             return new ClientTls(
-                    StoreSettings.read(KEYS, prefix, settings),
+                    StoreSettings.read(KEYS, prefix, settings)
+                            .map(keys -> keys.withKeyLocation(KEY_LOCATION, settings)),
                     authorities,
                     TlsRules.ofClient(settings, prefix, ServerTls.supported()),
                     revocation);

@@ -35,7 +35,7 @@ record StoreContent(
                 || PemText.of(content.bytes).privateKey().isPresent()) {
             return content;
         }
-        Path beside = beside(content.file);
+        Path beside = settings.keyLocation().orElse(beside(content.file));
         if (!Files.exists(beside)) {
             throw settings.wrongLocation(content.file + " has no private key, and there is no file " + beside
                     + ". Put the key into one of them.");
@@ -72,7 +72,7 @@ record StoreContent(
 
     /** Returns the file that holds the private key. */
     Path keyFile() {
-        return key.isPresent() ? beside(file) : file;
+        return key.isPresent() ? settings.keyLocation().orElse(beside(file)) : file;
     }
 
     private static Path beside(Path certificates) {

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param type the file format; empty to detect it
  * @param password the password; may be empty
  * @param passwordPath a file that contains the password; takes precedence if set
+ * @param keyLocation the private key of a PEM certificate, if it is not in the usual place
  */
 record StoreSettings(
         String store,
@@ -23,7 +24,8 @@ record StoreSettings(
         Path location,
         Optional<StoreType> type,
         String password,
-        Optional<Path> passwordPath) {
+        Optional<Path> passwordPath,
+        Optional<Path> keyLocation) {
     private static final String LOCATION = ".location";
     private static final String TYPE = ".type";
     private static final String PASSWORD = ".password";
@@ -47,7 +49,13 @@ record StoreSettings(
                         location,
                         type(store + TYPE, settings),
                         settings.text(store + PASSWORD).orElse(""),
-                        path(store + PASSWORD_PATH, settings)));
+                        path(store + PASSWORD_PATH, settings),
+                        Optional.empty()));
+    }
+
+    /** Returns these settings with the key file that another setting names, if it is set. */
+    StoreSettings withKeyLocation(String name, Settings settings) {
+        return new StoreSettings(store, key, location, type, password, passwordPath, path(name, settings));
     }
 
     private static Optional<StoreType> type(String name, Settings settings) {

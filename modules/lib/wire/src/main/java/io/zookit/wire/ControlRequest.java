@@ -1,5 +1,7 @@
 package io.zookit.wire;
 
+import java.util.OptionalLong;
+
 /**
  * Constants for the request with which an operator transfers the leadership, drains a server or reloads its
  * configuration. The request body is an int action followed by a long argument. The response has no body, unless the
@@ -38,6 +40,15 @@ public final class ControlRequest {
     public static final int RELOAD_RESULT = 4;
 
     /**
+     * Starts a {@link MemberQuery}, which follows in the request. The argument is the id of the member that is to execute it, or
+     * {@link MemberQuery#CONNECTED_SERVER}. The response is a long that identifies the query.
+     */
+    public static final int QUERY = 5;
+
+    /** Fetches the result of the query that the argument identifies. The response is a string of JSON, which is null until the query has completed. */
+    public static final int QUERY_RESULT = 6;
+
+    /**
      * The bit of an action that is meant for one member, whose server id follows the argument as a long. Any other
      * server responds with {@code BadArguments} and does nothing. Earlier builds respond with {@code Unimplemented}.
      * Without the bit, a request acts on whichever server a gateway or a load balancer has chosen.
@@ -45,4 +56,14 @@ public final class ControlRequest {
     public static final int NAMES_MEMBER = 1 << 8;
 
     private ControlRequest() {}
+
+    /** Encodes the body of a request. {@code serverId} is the member that it {@linkplain #NAMES_MEMBER names}, if any. */
+    public static byte[] encode(OptionalLong serverId, int action, long argument, byte[] payload) {
+        JuteWriter body = new JuteWriter(Integer.BYTES + 2 * Long.BYTES + payload.length);
+        body.writeInt(serverId.isPresent() ? action | NAMES_MEMBER : action);
+        body.writeLong(argument);
+        serverId.ifPresent(body::writeLong);
+        body.writeRaw(payload, 0, payload.length);
+        return body.toByteArray();
+    }
 }

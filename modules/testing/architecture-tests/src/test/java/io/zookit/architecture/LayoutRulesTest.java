@@ -271,7 +271,7 @@ class LayoutRulesTest {
                 "metrics-prometheus", Set.of("io.zookit.http"),
                 "admin", Set.of("io.zookit.http", "io.zookit.snapshot"),
                 // A client of the server that carries it, in the same process.
-                "console", Set.of("io.zookit.subtree", "io.zookit.wire"));
+                "console", Set.of("io.zookit.status", "io.zookit.subtree", "io.zookit.wire"));
         // The server's own libraries: a plugin must not come to rely on the version the server happens to have.
         Set<String> serverOnly = Set.of("com.lmax.disruptor", "info.picocli", "ch.qos.logback.classic");
         List<String> violations = new ArrayList<>();

@@ -160,9 +160,11 @@ final class ElectionLinks implements MemberLinks.Votes {
     }
 
     /** Returns whether a link has broken without this server noticing, which it does only when it next votes. */
-boolean hasBrokenLink() {return links.values().stream().anyMatch(link -> link.connection.isOver());}
+    boolean hasBrokenLink() {
+        return links.values().stream().anyMatch(link -> link.connection.isBroken());
+    }
 
-int count() {
+    int count() {
         return links.size();
     }
 

@@ -113,8 +113,10 @@ public final class Failovers {
         List<SimulatedServer> others =
                 world.servers.stream().filter(server -> server != leader).toList();
         // An idle election link can break unnoticed. Replacing it takes longer than the simulated syncLimit.
-boolean canVote = others.stream().map(SimulatedServer::process).noneMatch(other -> other != null && other.election().hasBrokenLink());
-boolean frozen = chance.coin();
+        boolean canVote = others.stream()
+                .map(SimulatedServer::process)
+                .noneMatch(other -> other != null && other.election().hasBrokenLink());
+        boolean frozen = chance.coin();
         world.trace(leader.id(), frozen ? "leader freezes" : "leader is isolated", 0, 0);
         if (frozen) {
             process.pause(ABSENCE_MICROS);

@@ -69,7 +69,7 @@ final class GatewayScenario {
         return latestOpenedMicros.getOrDefault(sessionId, 0L) > acceptedMicros;
     }
 
-    /** Records that a gateway has left a member that still had the session, because another member has accepted it. */
+    /** Records that a gateway has moved a session. */
     void moved(long sessionId) {
         movedSessions.add(sessionId);
     }

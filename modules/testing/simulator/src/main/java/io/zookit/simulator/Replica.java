@@ -17,14 +17,17 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.tree.DataTree;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
+import io.zookit.wire.MemberQuery;
 import io.zookit.wire.TxnCodec;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /**
  * Runs the production request pipeline in one simulated process, with simulated threads, clients, clock and disk.
@@ -272,5 +275,11 @@ final class Replica {
 
     Map<String, Long> transientCharges() {
         return pipeline.view().memory().transientCharges();
+    }
+
+    /** Runs an operator's query, and passes its JSON to a callback. */
+    void query(long serverId, MemberQuery query, Consumer<String> callback) {
+        var unused = pipeline.query(serverId, query)
+                .thenAccept(json -> callback.accept(new String(json, StandardCharsets.UTF_8)));
     }
 }

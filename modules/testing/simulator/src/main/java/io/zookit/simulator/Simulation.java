@@ -160,6 +160,7 @@ public final class Simulation {
         recipes.start();
         keeper.start();
         repairs.start();
+        new SessionCloser(world).start();
         while (steps < options.steps()) {
             step();
         }

@@ -44,7 +44,7 @@ final class TwinClient {
     private long lastZxid;
     private int lastXid;
     private long servedMicros;
-    private long longestGapMicros;
+
     private boolean lostConnection;
     private boolean lostSession;
     private boolean stopped;
@@ -90,10 +90,10 @@ final class TwinClient {
                 pending--;
                 lastZxid = Math.max(lastZxid, reply.zxid());
                 if (reply.error() == ErrorCode.OK) {
-                    served();
+                    servedMicros = receivedMicros;
                 }
             } else if (frame instanceof ClientFrame.Ping) {
-                served();
+                servedMicros = receivedMicros;
             }
         }
 
@@ -103,12 +103,6 @@ final class TwinClient {
             lostConnection |= connected;
             line = null;
         }
-    }
-
-    private void served() {
-        long now = world.agenda.nowMicros();
-        longestGapMicros = servedMicros == 0 ? 0 : Math.max(longestGapMicros, now - servedMicros);
-        servedMicros = now;
     }
 
     private void tick() {
@@ -180,11 +174,6 @@ final class TwinClient {
     /** Returns whether the client has had a successful response since the given time, or has lost its session. */
     boolean isSettledSince(long micros) {
         return lostSession || servedMicros > micros;
-    }
-
-    /** Returns the longest time between two successful responses. */
-    long longestGapMicros() {
-        return longestGapMicros;
     }
 
     boolean hasMoved() {

@@ -88,15 +88,10 @@ final class TwinScenario {
         count("direct expired", direct.hasLostSession());
         count("gateway disconnected", relayed.hasLostConnection());
         count("gateway expired", relayed.hasLostSession());
-        if (relayed.hasLostSession() && !direct.hasLostSession()) {
-            require(false, relayed, "has lost its session, unlike its twin, gap " + direct.longestGapMicros());
-        }
+        require(direct.hasLostSession() || !relayed.hasLostSession(), relayed, "has lost its session, unlike its twin");
         if (relayed.hasLostConnection() && !direct.hasLostConnection()) {
             // After a move, the twins are on different members, and meet different faults.
-            require(
-                    random && relayed.hasMoved(),
-                    relayed,
-                    "has lost its connection, unlike its twin, gap " + direct.longestGapMicros());
+            require(random && relayed.hasMoved(), relayed, "has lost its connection, unlike its twin");
             count("only gateway disconnected", true);
         }
     }

@@ -93,6 +93,9 @@ public final class MutantSeeds {
     }
 
     private static long firstSeed(Mutant mutant) {
+        if (mutant == Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE) {
+            return SessionCloser.FIRST_SEED;
+        }
         if (AvailabilityMistakes.has(mutant) || mutant == Mutant.SYNC_WITHOUT_A_QUORUM) {
             return Deployment.FIRST_SEED;
         }

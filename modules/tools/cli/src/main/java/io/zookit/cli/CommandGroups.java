@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Renders the command list of {@code zkTool.sh --help}, grouped by task. A command that is in no group is listed last. */
 final class CommandGroups implements IHelpSectionRenderer {
     private record Group(String heading, List<String> commands) {}
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Monitor a running ensemble", List.of("status", "top")),
+            new Group("Monitor a running ensemble", List.of("status", "session", "owner", "top", "slow")),
             new Group("Change a running ensemble", List.of("move-leader", "drain", "member", "reload")),
             new Group("Undo a mistake", List.of("history", "read", "export", "recover", "undelete")),
             new Group("Back up, restore and free disk space", List.of("backup", "restore", "purge")),
@@ -25,21 +26,28 @@ final class CommandGroups implements IHelpSectionRenderer {
                             "summary",
                             "dump",
                             "convert",
-                            "members",
+                            "stored-membership",
                             "resync",
                             "force-quorum",
                             "salvage")));
 
     @Override
     public String render(Help help) {
-        Map<String, Help> remaining = new LinkedHashMap<>(help.subcommands());
+        Map<String, Help> remaining = new LinkedHashMap<>();
+        help.subcommands()
+                .values()
+                .forEach(command -> remaining.put(command.commandSpec().name(), command));
         StringBuilder text = new StringBuilder();
         for (Group group : GROUPS) {
             Map<String, Help> commands = new LinkedHashMap<>();
             for (String name : group.commands()) {
                 Help command = remaining.remove(name);
                 if (command != null) {
-                    commands.put(name, command);
+                    // The list omits aliases, which exist only for earlier scripts.
+                    CommandSpec listed = CommandSpec.create().name(name);
+                    listed.usageMessage()
+                            .description(command.commandSpec().usageMessage().description());
+                    commands.put(name, new Help(listed, help.colorScheme()));
                 }
             }
             text.append(section(help, group.heading(), commands));

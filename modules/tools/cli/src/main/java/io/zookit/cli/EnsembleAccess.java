@@ -9,10 +9,14 @@ import io.zookit.kernel.NamedThreads;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.status.EnsembleStatus;
+import io.zookit.status.MemberStatus;
 import io.zookit.status.MembershipLookup;
+import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.StatusCollector;
 import io.zookit.status.WriteCheck;
+import io.zookit.status.query.QueryException;
+import io.zookit.status.query.StatusQuery;
 import io.zookit.wire.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,6 +42,7 @@ final class EnsembleAccess {
                     + DEFAULT_SERVERS + ".";
 
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DETAILS_LIFETIME = Duration.ofSeconds(5);
     private static final long POLL_MILLIS = 100;
     private static final int SERVER_SHIFT = 56;
 
@@ -45,6 +50,7 @@ final class EnsembleAccess {
     private final List<Endpoint> servers;
     private final int probeMillis;
     private final Duration lookupLifetime;
+    private final SocketNetwork network;
     private final StatusCollector collector;
     private final Map<Endpoint, Lookup> lookups = new ConcurrentHashMap<>();
     private final Map<Endpoint, Long> writtenNanos = new ConcurrentHashMap<>();
@@ -64,7 +70,7 @@ final class EnsembleAccess {
         this.servers = Endpoint.parseAll(connection.servers());
         this.probeMillis = probeMillis;
         this.lookupLifetime = lookupLifetime;
-        SocketNetwork network = new SocketNetwork(connection.secureSockets(), probeMillis);
+        this.network = new SocketNetwork(connection.secureSockets(), probeMillis);
         this.collector = new StatusCollector(
                 network, this::identify, new NamedThreads("tool", "status"), System::currentTimeMillis);
     }
@@ -72,6 +78,15 @@ final class EnsembleAccess {
     /** Returns the addresses that the user has given. */
     List<Endpoint> servers() {
         return servers;
+    }
+
+    /** Returns the response to {@code srvr}, or an empty string. The line ends make an HTTP port respond at once too. */
+    String srvr(Endpoint server) {
+        try {
+            return network.request(server, "srvr\r\n\r\n");
+        } catch (ProbeException silent) {
+            return "";
+        }
     }
 
     EnsembleStatus status() throws InterruptedException {
@@ -162,11 +177,28 @@ final class EnsembleAccess {
 
     private Optional<MembershipLookup.Identity> identify(Endpoint server) {
         Lookup known = lookups.get(server);
-        if (known == null || System.nanoTime() - known.nanos() >= lookupLifetime.toNanos()) {
+        if (known == null || System.nanoTime() - known.nanos() >= lifetimeNanos(known)) {
             known = new Lookup(System.nanoTime(), readMembership(server));
             lookups.put(server, known);
         }
         return known.result();
+    }
+
+    private long lifetimeNanos(Lookup lookup) {
+        boolean hasDetails =
+                lookup.result().map(MembershipLookup.Identity::details).isPresent();
+        return Math.min(lookupLifetime.toNanos(), hasDetails ? DETAILS_LIFETIME.toNanos() : Long.MAX_VALUE);
+    }
+
+    /** Returns the figures that a server shows only to operators, or {@code null} if the user is none or the server has no queries. */
+    private @Nullable MemberStatus details(Endpoint server, Client client) throws InterruptedException {
+        try {
+            return srvr(server).contains("zookit")
+                    ? StatusQuery.complete(new QuerySession(client)).orElse(null)
+                    : null;
+        } catch (ToolException | QueryException refused) {
+            return null;
+        }
     }
 
     private Optional<MembershipLookup.Identity> readMembership(Endpoint server) {
@@ -176,7 +208,8 @@ final class EnsembleAccess {
                     .bytes();
             return Optional.of(new MembershipLookup.Identity(
                     (int) (client.sessionId() >>> SERVER_SHIFT),
-                    config == null ? "" : new String(config, StandardCharsets.UTF_8)));
+                    config == null ? "" : new String(config, StandardCharsets.UTF_8),
+                    details(server, client)));
         } catch (ExecutionException | TimeoutException unreadable) {
             // No error is needed here, because the status output reports the membership as unknown.
             return Optional.empty();

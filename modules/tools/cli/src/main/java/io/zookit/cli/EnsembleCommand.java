@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.status.EnsembleStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Mixin;
 
 /** The base class of the commands that query or change a running ensemble. */
@@ -29,6 +30,11 @@ abstract class EnsembleCommand extends ToolCommand {
 
     final EnsembleAccess access(String servers) {
         return access(servers, PROBE_MILLIS, Duration.ZERO);
+    }
+
+    /** Returns the client properties, including those of the TLS options. */
+    final Map<String, String> clientProperties() {
+        return options.properties(main().properties());
     }
 
     /** Returns the server id in the last argument. */

@@ -120,14 +120,14 @@ final class HistoryOptions {
     }
 
     /** Returns the client address in the configuration file. A plain data directory has none. */
-    String ownServer(Main tools) {
+    String ownServer(Main tools, ServerOptions options) {
         Config config = place(tools).config();
         if (config.flag("shadow.enabled")) {
             throw new ToolException(
                     "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
                     Main.EXIT_INVALID);
         }
-        return LocalAddress.secure(config, tools.properties())
+        return LocalAddress.secure(config, options.properties(tools.properties()))
                 .or(() -> LocalAddress.plaintext(config))
                 .orElseThrow(() -> new ToolException(
                         "Specify the running servers with --server HOST:PORT"

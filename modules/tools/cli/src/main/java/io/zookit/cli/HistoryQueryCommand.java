@@ -82,8 +82,8 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
         return moment == null ? null : moment.requirePast(Instant.now());
     }
 
-    final String ownServer() {
-        return source.ownServer(tools());
+    final String ownServer(ServerOptions options) {
+        return source.ownServer(tools(), options);
     }
 
     final Main tools() {

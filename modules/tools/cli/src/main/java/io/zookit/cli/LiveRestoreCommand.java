@@ -53,7 +53,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     private boolean verbose;
 
     private String target() {
-        return servers == null ? ownServer() : servers;
+        return servers == null ? ownServer(credentials) : servers;
     }
 
     /** Runs a task in a session with the running servers, and returns its exit code. */

@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.backup.BackupException;
 import io.zookit.backup.DamagedBackupException;
+import io.zookit.client.TlsOption;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
@@ -29,7 +30,24 @@ import picocli.CommandLine.Option;
                 "Operates ZooKeeper-compatible servers and their data. Commands work while the server is running, unless noted.",
         synopsisSubcommandLabel = "COMMAND",
         mixinStandardHelpOptions = true,
-        subcommands = {
+        footer = {
+            "",
+            "To replace the members of a running Apache ZooKeeper ensemble one by one, see zkTool.sh takeover --help."
+        })
+public final class Main {
+    /** The command completed and found no problem. */
+    static final int EXIT_NORMAL = 0;
+    /** The command found a problem, or failed unexpectedly. */
+    static final int EXIT_FINDINGS = 1;
+    /** The arguments, the configuration or a plugin are invalid. */
+    static final int EXIT_INVALID = 2;
+    /** The data cannot be accessed or is unusable. */
+    static final int EXIT_NO_DATA_ACCESS = 3;
+
+    /** The help text of a data location parameter. */
+    static final String PLACE = "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
+
+    private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             MoveLeaderCommand.class,
             DrainCommand.class,
@@ -52,6 +70,9 @@ import picocli.CommandLine.Option;
             RecoverCommand.class,
             UndeleteCommand.class,
             TopCommand.class,
+            SessionCommand.class,
+            OwnerCommand.class,
+            SlowCommand.class,
             MembersCommand.class,
             ResyncCommand.class,
             ForceQuorumCommand.class,
@@ -61,24 +82,7 @@ import picocli.CommandLine.Option;
             DoctorCommand.class,
             KeysCommand.class,
             PluginCommand.class,
-            CommandLine.HelpCommand.class
-        },
-        footer = {
-            "",
-            "To replace the members of a running Apache ZooKeeper ensemble one by one, see zkTool.sh takeover --help."
-        })
-public final class Main {
-    /** The command completed and found no problem. */
-    static final int EXIT_NORMAL = 0;
-    /** The command found a problem, or failed unexpectedly. */
-    static final int EXIT_FINDINGS = 1;
-    /** The arguments, the configuration or a plugin are invalid. */
-    static final int EXIT_INVALID = 2;
-    /** The data cannot be accessed or is unusable. */
-    static final int EXIT_NO_DATA_ACCESS = 3;
-
-    /** The help text of a data location parameter. */
-    static final String PLACE = "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
+            CommandLine.HelpCommand.class);
 
     /** The system property in which the scripts pass the plugin directory. */
     private static final String PLUGINS_PROPERTY = "zookit.plugins";
@@ -115,7 +119,20 @@ public final class Main {
                 properties.put(name, value);
             }
         }
-        System.exit(commandLine(properties).execute(args));
+        Main main = new Main(TlsOption.apply(properties, option -> System.getenv(option.variable())));
+        System.exit(
+                main.commandLine(commandsFor(args.length == 0 ? "" : args[0])).execute(args));
+    }
+
+    /** Returns only the named command if there is one, because building the parsers of all commands takes longer than most commands. */
+    private static List<Class<?>> commandsFor(String name) {
+        for (Class<?> command : COMMANDS) {
+            Command declared = command.getAnnotation(Command.class);
+            if (declared.name().equals(name) && !declared.helpCommand()) {
+                return List.of(command);
+            }
+        }
+        return COMMANDS;
     }
 
     /** Creates the command line parser for the given system properties. */
@@ -125,7 +142,12 @@ public final class Main {
 
     /** Creates the command line parser, with exceptions mapped to exit codes. */
     CommandLine commandLine() {
+        return commandLine(COMMANDS);
+    }
+
+    private CommandLine commandLine(List<Class<?>> commands) {
         CommandLine line = new CommandLine(this);
+        commands.forEach(line::addSubcommand);
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
         line.setExecutionExceptionHandler((failure, command, parsed) -> {

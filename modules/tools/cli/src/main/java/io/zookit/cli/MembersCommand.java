@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
  * server started from a copy of the data on another host would try to contact the old members.
  */
 @Command(
-        name = "members",
+        name = "stored-membership",
+        aliases = "members",
         description =
                 "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
         mixinStandardHelpOptions = true)

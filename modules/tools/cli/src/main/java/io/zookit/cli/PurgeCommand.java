@@ -142,7 +142,7 @@ final class PurgeCommand extends DataCommand {
         Optional<String> plaintext = LocalAddress.plaintext(data.config());
         return Optional.ofNullable(server)
                 .or(() -> plaintext)
-                .or(() -> LocalAddress.secure(data.config(), tools.properties()))
+                .or(() -> LocalAddress.secure(data.config(), credentials.properties(tools.properties())))
                 .map(address -> credentials.connection(
                         address, tools.properties(), Console.require(command).commandLine()))
                 // The user's TLS settings do not apply to the plaintext port.

@@ -8,8 +8,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The authentication options of commands that connect to a running server. */
-final class ServerOptions {
+/** The authentication and TLS options of commands that connect to a running server. */
+final class ServerOptions extends TlsOptions {
     static final String ENVIRONMENT = Connection.AUTH_VARIABLE;
 
     @Option(
@@ -22,7 +22,7 @@ final class ServerOptions {
     /** Returns the connection settings for a connect string. */
     Connection connection(String servers, Map<String, String> properties, CommandLine line) {
         try {
-            return Connection.of(servers, credentials, properties);
+            return Connection.of(servers, credentials, properties(properties));
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(line, String.valueOf(wrong.getMessage()));
         }

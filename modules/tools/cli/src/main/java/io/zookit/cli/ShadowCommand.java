@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -44,6 +45,9 @@ final class ShadowCommand {
 
     @Command(name = "init", description = "Write the configuration of a shadow.", mixinStandardHelpOptions = true)
     static final class Init extends InDirectory {
+        @Mixin
+        private TlsOptions tls = new TlsOptions();
+
         @Parameters(
                 paramLabel = "SOURCE",
                 description = "A member's zoo.cfg, its HOST:CLIENT_PORT, or its HOST:QUORUM_PORT:ELECTION_PORT.")
@@ -66,7 +70,7 @@ final class ShadowCommand {
 
         @Override
         public Integer call() throws IOException {
-            ShadowSource ensemble = ShadowSource.read(source, main().properties());
+            ShadowSource ensemble = ShadowSource.read(source, tls.properties(main().properties()));
             directory().create(ensemble, port, adminPort, overrides);
             Config config = directory().read(Map.of());
             out().println("Wrote " + directory().configuration() + ". The members will log this shadow as server "

@@ -8,9 +8,6 @@ import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,9 +41,9 @@ final class StatusText {
     static List<String> lines(EnsembleStatus status, boolean timed) {
         List<String> lines = new ArrayList<>();
         if (timed) {
-            lines.add(time(status.timeMillis()));
+            lines.add(TextTable.time(status.timeMillis()));
         }
-        lines.addAll(table(
+        lines.addAll(TextTable.lines(
                 Stream.concat(Stream.of(HEADINGS), status.members().stream().map(StatusText::row))
                         .toList()));
         if (!status.elections().isEmpty()) {
@@ -80,17 +77,7 @@ final class StatusText {
                 bytes(report.number(Field.DISK_HEADROOM_BYTES)),
                 cell(report.text(Field.DIGEST)),
                 cell(report.text(Field.VERSION)).replaceFirst(COMMIT_HASH, ""),
-                age(report.number(Field.HISTORY_SECONDS)));
-    }
-
-    private static String age(@Nullable Long seconds) {
-        if (seconds == null) {
-            return "-";
-        }
-        Duration age = Duration.ofSeconds(seconds);
-        return age.toHours() > 1
-                ? age.toHours() + " h"
-                : age.toMinutes() > 1 ? age.toMinutes() + " min" : seconds + " s";
+                TextTable.age(report.number(Field.HISTORY_SECONDS)));
     }
 
     private static String cell(@Nullable Object value) {
@@ -109,35 +96,12 @@ final class StatusText {
         return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
     }
 
-    private static List<String> table(List<List<String>> rows) {
-        int[] widths = new int[HEADINGS.size()];
-        for (List<String> row : rows) {
-            for (int column = 0; column < widths.length; column++) {
-                widths[column] = Math.max(widths[column], row.get(column).length());
-            }
-        }
-        List<String> lines = new ArrayList<>();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int column = 0; column < widths.length; column++) {
-                String text = row.get(column);
-                line.append(text).append(" ".repeat(widths[column] - text.length() + 2));
-            }
-            lines.add(line.toString().stripTrailing());
-        }
-        return lines;
-    }
-
     private static String line(Election election) {
         Election.Result result = election.result();
         String outcome = result == null
                 ? "in progress"
                 : "epoch " + result.epoch() + (result.won() ? ", server " + election.member() + " elected" : "")
                         + " after " + result.durationMillis() + " ms";
-        return time(election.startMillis()) + "  " + outcome + ": " + election.reason();
-    }
-
-    private static String time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+        return TextTable.time(election.startMillis()) + "  " + outcome + ": " + election.reason();
     }
 }

@@ -1,34 +1,30 @@
 package io.zookit.cli;
 
 import io.zookit.client.SecureSockets;
+import io.zookit.status.query.LoadQueries;
 import io.zookit.wire.JsonReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
-/** Shows the paths, clients and users that cause the most load on a running server. */
+/** Shows the paths, clients and users that cause the most load in an ensemble, or on one server. */
 @Command(
         name = "top",
-        description =
-                "Show the paths, clients and users with the most requests, bytes, watches, children and data of a running server.",
-        mixinStandardHelpOptions = true)
-final class TopCommand implements Callable<Integer> {
+        description = {
+            "Show the subtrees, sessions, users and paths that cause the most load.",
+            "A client address covers the whole ensemble. " + EnsembleCommand.PERMISSION_HELP
+        })
+final class TopCommand extends QueryCommand {
     /** Set by zkTool.sh if standard output is a terminal. */
     private static final String SCREEN_PROPERTY = "zookit.screen";
 
@@ -36,18 +32,13 @@ final class TopCommand implements Callable<Integer> {
     private static final String EMPTY_SCREEN = "\u001b[H\u001b[2J";
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int ANSWER_BYTES_MAX = 16 << 20;
-    private static final int COUNT_MAX = 100;
-
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
+    private static final int COUNT_MAX = LoadQueries.COUNT_MAX;
 
     @Parameters(
             index = "0",
-            paramLabel = "[https://]HOST:PORT",
-            description = "The port for admin commands (admin.serverPort), by default localhost:8080.",
+            paramLabel = "SERVERS",
+            description =
+                    "The client address of one or more members, or [https://]HOST:PORT of one server's admin port. Default: localhost:8080.",
             defaultValue = "localhost:8080")
     private String server = "";
 
@@ -61,9 +52,6 @@ final class TopCommand implements Callable<Integer> {
     @Option(names = "--every", paramLabel = "SECONDS", description = "Refresh at this interval, in seconds.")
     private int seconds;
 
-    @Option(names = "--json", description = "Print the raw JSON response.")
-    private boolean json;
-
     @Option(
             names = "--commands",
             paramLabel = "PATH",
@@ -73,45 +61,77 @@ final class TopCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        CommandSpec line = Console.require(spec);
         if (count < 1 || count > COUNT_MAX || seconds < 0) {
-            throw new ParameterException(
-                    line.commandLine(), "--count must be from 1 to " + COUNT_MAX + ", --every at least 1");
+            throw invalid("--count must be from 1 to " + COUNT_MAX + ", --every at least 1");
         }
-        boolean screen = Console.require(main).properties().containsKey(SCREEN_PROPERTY) && !json && seconds > 0;
-        PrintWriter out = line.commandLine().getOut();
-        while (true) {
-            String answer = fetch(line);
-            if (json) {
-                out.println(answer);
-                out.flush();
-            }
-            // Throws if the response reports an error, so that the exit code shows it even with --json.
-            Map<?, ?> fields = read(answer);
-            if (!json) {
-                out.print((screen ? EMPTY_SCREEN : "") + TopText.of(server, fields));
-                out.flush();
-            }
-            if (seconds == 0) {
-                return Main.EXIT_NORMAL;
-            }
-            TimeUnit.SECONDS.sleep(seconds);
-            out.print(screen || json ? "" : "\n");
+        if (!isClientAddress()) {
+            return repeat(this::printAdminPort);
+        }
+        try (QuerySession session = QuerySession.open(access(server))) {
+            return repeat(() -> print(
+                    new LoadQueries(session).top(count),
+                    result -> List.of(text(result.map()).stripTrailing())));
         }
     }
 
-    private String fetch(CommandSpec line) {
+    private boolean isClientAddress() {
+        if (server.contains("/")) {
+            return false;
+        }
+        EnsembleAccess ensemble = access(server);
+        return ensemble.servers().size() > 1
+                || ensemble.srvr(ensemble.servers().get(0)).matches("(?s)(Zookeeper version|This ZooKeeper).*");
+    }
+
+    /** Prints the rankings once, and returns the exit code. */
+    private interface Round {
+        int print() throws InterruptedException;
+    }
+
+    private int repeat(Round round) throws InterruptedException {
+        while (true) {
+            int exitCode = round.print();
+            // checkError flushes, and detects that the reader of a pipe has exited.
+            if (out().checkError() || seconds == 0) {
+                return exitCode;
+            }
+            TimeUnit.SECONDS.sleep(seconds);
+            out().print(redraws() || printsJson() ? "" : "\n");
+        }
+    }
+
+    private boolean redraws() {
+        return main().properties().containsKey(SCREEN_PROPERTY) && seconds > 0;
+    }
+
+    private String text(Map<?, ?> rankings) {
+        return (redraws() ? EMPTY_SCREEN : "") + TopText.of(server, rankings);
+    }
+
+    private int printAdminPort() {
+        String answer = fetch();
+        if (printsJson()) {
+            out().println(answer);
+            out().flush();
+        }
+        // Throws if the response reports an error, so that the exit code shows it even with --json.
+        Map<?, ?> fields = read(answer);
+        out().print(printsJson() ? "" : text(fields));
+        return Main.EXIT_NORMAL;
+    }
+
+    private String fetch() {
         URL page;
         try {
             String place = server.startsWith(SECURE) ? server : "http://" + server;
             page = new URL(place + commands + "/top?count=" + count);
         } catch (MalformedURLException wrong) {
-            throw new ParameterException(line.commandLine(), server + " is no HOST:PORT: " + wrong.getMessage());
+            throw invalid(server + " is no HOST:PORT: " + wrong.getMessage());
         }
         try {
             HttpURLConnection connection = (HttpURLConnection) page.openConnection();
             if (connection instanceof HttpsURLConnection secure) {
-                protect(secure, line);
+                protect(secure);
             }
             connection.setConnectTimeout(TIMEOUT_MILLIS);
             connection.setReadTimeout(TIMEOUT_MILLIS);
@@ -121,7 +141,7 @@ final class TopCommand implements Callable<Integer> {
             }
         } catch (IOException silent) {
             throw new ToolException(page + " does not respond (" + reason(silent)
-                    + "). The admin commands use a separate port (admin.serverPort, default 8080), which is reachable only"
+                    + "), and no client port was found at that address. The admin commands use a separate port (admin.serverPort, default 8080), which is reachable only"
                     + " from the server's machine unless admin.serverAddress is set. "
                     + (server.startsWith(SECURE)
                             ? "TLS requires admin.portUnification or admin.forceHttps."
@@ -137,15 +157,15 @@ final class TopCommand implements Callable<Integer> {
         return server.startsWith(SECURE) ? SecureSockets.reason(silent) : String.valueOf(silent.getMessage());
     }
 
-    private void protect(HttpsURLConnection connection, CommandSpec line) {
+    private void protect(HttpsURLConnection connection) {
         try {
-            SecureSockets sockets = SecureSockets.of(Console.require(main).properties());
+            SecureSockets sockets = SecureSockets.of(clientProperties());
             connection.setSSLSocketFactory(sockets);
             if (!sockets.checksNames()) {
                 connection.setHostnameVerifier((host, session) -> true);
             }
         } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(line.commandLine(), String.valueOf(wrong.getMessage()));
+            throw invalid(String.valueOf(wrong.getMessage()));
         }
     }
 

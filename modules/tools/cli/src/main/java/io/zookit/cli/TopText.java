@@ -16,7 +16,7 @@ final class TopText {
         }
         text.append('\n');
         answer.forEach((name, value) -> {
-            if (value instanceof List<?> rows && !rows.isEmpty()) {
+            if (value instanceof List<?> rows && !rows.isEmpty() && !name.equals("missing")) {
                 text.append('\n').append(name.toString().replace('_', ' ')).append('\n');
                 rows.forEach(row -> append(text, row));
             }

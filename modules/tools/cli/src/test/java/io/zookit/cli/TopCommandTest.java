@@ -55,8 +55,9 @@ class TopCommandTest {
         }
     }
 
-    /** Answers one request. */
+    /** Rejects the probe for a client port, and answers one request. */
     private static boolean answer(ServerSocket port, String body) throws IOException {
+        port.accept().close();
         try (Socket client = port.accept()) {
             BufferedReader request =
                     new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));

@@ -1,6 +1,7 @@
 package io.zookit.shell;
 
 import io.zookit.client.ClientOptions;
+import io.zookit.client.TlsOption;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entry point of the shell. Runs one command from the arguments, or reads commands from standard input. */
@@ -43,6 +46,7 @@ public final class Main {
               -timeout MILLISECONDS                       the session timeout (default 30000)
               -r                                          accept a read-only server
               -client-configuration FILE                  a properties file with TLS and SASL settings
+              --cert FILE, --key FILE, --cacert FILE      connect over TLS (defaults ZK_CERT, ZK_KEY, ZK_CACERT)
               -waitforconnection                          ignored: commands always wait for the connection
               -h, --help                                  print this help
 
@@ -69,7 +73,7 @@ public final class Main {
         PrintStream err = plain ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
         System.exit(run(
                 List.of(args),
-                properties(),
+                TlsOption.apply(properties(), option -> System.getenv(option.variable())),
                 settings,
                 new BufferedInputStream(System.in),
                 isTerminal(OUTPUT_TERMINAL_PROPERTY) ? TerminalOutput.escaping(out) : out,
@@ -238,10 +242,16 @@ public final class Main {
     /** Removes and parses the options that precede the command. */
     private static ClientOptions options(Deque<String> words, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
+        Map<String, String> tlsFiles = new HashMap<>();
         while (!words.isEmpty() && words.peek().startsWith("-") && !isHelp(words.peek())) {
             String option = words.pop();
             if (option.equals(Arguments.END_OF_OPTIONS)) {
                 break;
+            }
+            String[] nameAndValue = option.split("=", 2);
+            if (Stream.of(TlsOption.values()).anyMatch(each -> each.option().equals(nameAndValue[0]))) {
+                tlsFiles.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : value(option, words));
+                continue;
             }
             options = switch (option) {
                 case "-server" -> options.withServers(value(option, words));
@@ -257,7 +267,7 @@ public final class Main {
                                     + " is not a valid option. The options are -server, -timeout, -r, -client-configuration and -waitforconnection");
             };
         }
-        return options;
+        return options.withProperties(TlsOption.apply(options.properties(), each -> tlsFiles.get(each.option())));
     }
 
     private static boolean isHelp(String word) {

@@ -1,6 +1,7 @@
 package io.zookit.takeover;
 
 import io.zookit.backup.Connection;
+import io.zookit.client.TlsOption;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.takeover.LiveEnvironment.Purpose;
 import io.zookit.wire.Endpoint;
@@ -45,7 +46,8 @@ public final class Main {
         System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
         Optional.ofNullable(System.getenv(Connection.AUTH_VARIABLE))
                 .ifPresent(value -> properties.put(Connection.AUTH_VARIABLE, value));
-        System.exit(execute(words, properties, System.out, input));
+        System.exit(execute(
+                words, TlsOption.apply(properties, option -> System.getenv(option.variable())), System.out, input));
     }
 
     static int execute(String[] words, Map<String, String> properties, PrintStream output, BufferedReader input) {
@@ -56,7 +58,11 @@ public final class Main {
                 line.usage(output);
                 return EXIT_NORMAL;
             }
-            return run(parsed, properties, output, input);
+            return run(
+                    parsed,
+                    TlsOption.apply(properties, option -> parsed.matchedOptionValue(option.option(), "")),
+                    output,
+                    input);
         } catch (ParameterException | IllegalArgumentException notUnderstood) {
             output.println(notUnderstood.getMessage());
             return EXIT_INVALID;
@@ -158,6 +164,11 @@ public final class Main {
                 .description("Credentials for reading the membership; repeatable. Default: the environment variable "
                         + Connection.AUTH_VARIABLE + ".")
                 .build());
+        for (TlsOption each : TlsOption.values()) {
+            command.addOption(text(each.option(), each.description()).toBuilder()
+                    .paramLabel("FILE")
+                    .build());
+        }
         command.addOption(OptionSpec.builder("--back")
                 .arity("0")
                 .type(boolean.class)

@@ -5,10 +5,12 @@ import io.zookit.monitoring.usage.Usage;
 import io.zookit.monitoring.usage.Usage.By;
 import io.zookit.monitoring.usage.Usage.Share;
 import io.zookit.monitoring.usage.UsageSamples;
+import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.metrics.CommandAnswer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The {@code top} command, which lists the paths, clients and users with the highest load. Apache ZooKeeper has no such
  * command.
  */
-final class TopCommand {
+public final class TopCommand {
     private static final int COUNT = 10;
     private static final int COUNT_MAX = 100;
     private static final double DECIMALS = 10;
@@ -24,13 +26,21 @@ final class TopCommand {
     private TopCommand() {}
 
     static CommandAnswer top(CommandContext context) {
-        String wanted = context.parameters().getOrDefault("count", Integer.toString(COUNT));
+        return top(context.facts(), context.parameters().getOrDefault("count", Integer.toString(COUNT)));
+    }
+
+    /** Returns the complete response. Call on the state thread. */
+    public static CommandAnswer rankings(ServerFacts facts, long count) {
+        return ChunkedResult.completed(top(facts, Long.toString(count)), BooleanSupplier::getAsBoolean);
+    }
+
+    private static CommandAnswer top(ServerFacts facts, String wanted) {
         if (!wanted.matches("[1-9][0-9]?|" + COUNT_MAX)) {
             return CommandAnswer.failed("count must be a number from 1 to " + COUNT_MAX);
         }
         int count = Integer.parseInt(wanted);
-        long nowNanos = context.facts().nowNanos();
-        UsageSamples samples = context.facts().usage();
+        long nowNanos = facts.nowNanos();
+        UsageSamples samples = facts.usage();
         Usage usage = samples.usage();
         ResponseFields fields = new ResponseFields().put("seconds", Math.round(usage.seconds(nowNanos)));
         fields.put("paths_by_requests_per_second", shares(usage.requests(By.PATH, count, nowNanos)))
@@ -40,17 +50,21 @@ final class TopCommand {
                 .put("paths_by_data_bytes", values(samples.mostData(count)));
         fields.put("clients_by_requests_per_second", shares(usage.requests(By.CLIENT, count, nowNanos)))
                 .put("clients_by_bytes_per_second", shares(usage.bytes(By.CLIENT, count, nowNanos)))
-                .put("clients_by_watches", watches(context, count, watcher -> List.of(watcher.address())));
+                .put("clients_by_watches", watches(facts, count, watcher -> List.of(watcher.address())));
         fields.put("users_by_requests_per_second", shares(usage.requests(By.USER, count, nowNanos)))
                 .put("users_by_bytes_per_second", shares(usage.bytes(By.USER, count, nowNanos)))
-                .put("users_by_watches", watches(context, count, ConnectionWatchCount::users));
+                .put("users_by_watches", watches(facts, count, ConnectionWatchCount::users));
+        fields.put("subtrees_by_requests_per_second", shares(usage.subtrees(false, count, nowNanos)))
+                .put("subtrees_by_bytes_per_second", shares(usage.subtrees(true, count, nowNanos)))
+                .put("sessions_by_requests_per_second", shares(usage.requests(By.SESSION, count, nowNanos)))
+                .put("sessions_by_bytes_per_second", shares(usage.bytes(By.SESSION, count, nowNanos)));
         return fields.answer();
     }
 
     /** Sums watch counts by name. The connections are read in chunks and summed on the requesting thread. */
     private static ChunkedResult watches(
-            CommandContext context, int count, Function<ConnectionWatchCount, List<String>> names) {
-        return ChunkedResult.summedUp(context.facts().watchers(), watchers -> {
+            ServerFacts facts, int count, Function<ConnectionWatchCount, List<String>> names) {
+        return ChunkedResult.summedUp(facts.watchers(), watchers -> {
             Map<String, Long> sums = new HashMap<>();
             for (Object each : watchers) {
                 ConnectionWatchCount watcher = (ConnectionWatchCount) each;

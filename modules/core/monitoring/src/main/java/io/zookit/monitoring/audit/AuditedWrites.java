@@ -75,8 +75,27 @@ public final class AuditedWrites {
         write(client, name, path, type, acl, done);
     }
 
+    /** Audits an operator's request to close another session. */
+    public void sessionCloseRequested(Caller caller, PeerFacts peer, long sessionId, boolean now, boolean authorized) {
+        if (log.isOn()) {
+            Client client = new Client(AuditLog.session(caller.sessionId()), users(caller.identities()), address(peer));
+            log.write(
+                    event(client, now ? "closeSessionNow" : "closeSession")
+                            .with("target_session", AuditLog.session(sessionId)),
+                    authorized ? Result.INVOKED : Result.FAILURE);
+        }
+    }
+
     /** The fields that identify the requesting client in an audit line. */
     private record Client(String session, @Nullable String users, String address) {}
+
+    private static AuditEvent event(Client client, String operation) {
+        return new AuditEvent()
+                .with("session", client.session())
+                .with("user", client.users())
+                .with("ip", client.address())
+                .with("operation", operation);
+    }
 
     private void write(
             Client client,
@@ -86,11 +105,7 @@ public final class AuditedWrites {
             @Nullable String acl,
             boolean done) {
         log.write(
-                new AuditEvent()
-                        .with("session", client.session())
-                        .with("user", client.users())
-                        .with("ip", client.address())
-                        .with("operation", operation)
+                event(client, operation)
                         .with("znode", path)
                         .with("znode_type", type)
                         .with("acl", acl),

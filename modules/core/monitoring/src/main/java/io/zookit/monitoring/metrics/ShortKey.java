@@ -16,7 +16,7 @@ public final class ShortKey {
     }
 
     /** Returns a substring, truncated and marked with an ellipsis if it is too long. */
-    static String of(String text, int from, int to) {
+    public static String of(String text, int from, int to) {
         return to - from <= CHARS_MAX ? text.substring(from, to) : text.substring(from, from + CHARS_MAX) + CUT;
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.monitoring.usage;
 
 import io.zookit.model.ZnodePath;
+import io.zookit.model.Zxid;
 import io.zookit.monitoring.metrics.ShortKey;
 import io.zookit.monitoring.usage.Usage.By;
 import io.zookit.operation.Caller;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class UsageSamples {
     private static final int PER_SECOND = 2_000;
     private static final int ZNODES = 64;
+    private static final int SUBTREE_DEPTH_MAX = 6;
     /** The length of the suffix of a sequential znode. */
     private static final int SEQUENCE_DIGITS = 10;
 
@@ -66,19 +68,44 @@ public final class UsageSamples {
             renew();
         }
         long allBytes = bytes * weight;
-        usage.add(By.CLIENT, address(peer), weight, allBytes);
-        for (String user : users.of(caller.identities())) {
+        String address = address(peer);
+        List<String> names = users.of(caller.identities());
+        usage.add(By.CLIENT, address, weight, allBytes);
+        usage.add(
+                By.SESSION,
+                Zxid.text(caller.sessionId()) + " " + address + " " + ShortKey.of(names.get(names.size() - 1)),
+                weight,
+                allBytes);
+        for (String user : names) {
             usage.add(By.USER, user, weight, allBytes);
         }
         String path = request == null ? null : path(request);
         if (path != null) {
             usage.add(By.PATH, withoutSequence(path), weight, allBytes);
-            sampleZnode(path);
+            Znode node = tree.get().find(path);
+            sampleZnode(path, node);
+            addToSubtrees(path, node != null && node.childCount() > 0, weight, allBytes);
         }
     }
 
+    /** Counts a request for the ancestors of its path, except the root. A leaf is a subtree only at the top level. */
+    private void addToSubtrees(String path, boolean hasChildren, int weight, long bytes) {
+        int end = 0;
+        for (int depth = 1; depth <= SUBTREE_DEPTH_MAX && end >= 0; depth++) {
+            end = path.indexOf('/', end + 1);
+            if (end >= 0 || hasChildren || depth == 1) {
+                usage.add(By.SUBTREE, ShortKey.of(path, 0, end >= 0 ? end : path.length()), weight, bytes);
+            }
+        }
+    }
+
+    /** Returns the user names of a client as one text of limited length. */
+    public String userNames(Caller caller) {
+        return ShortKey.of(String.join(", ", users.of(caller.identities())));
+    }
+
     /** Returns the path of a request. A multi is attributed to the path of its first operation. */
-    private static @Nullable String path(RequestBody request) {
+    public static @Nullable String path(RequestBody request) {
         List<RequestBody> several = request.requests();
         return several.isEmpty() ? request.path() : several.get(0).path();
     }
@@ -101,8 +128,7 @@ public final class UsageSamples {
         return path.substring(0, begin);
     }
 
-    private void sampleZnode(String path) {
-        Znode node = tree.get().find(path);
+    private void sampleZnode(String path, @Nullable Znode node) {
         if (node != null && path.equals(ShortKey.of(path))) {
             byChildren.offer(path, node.childCount());
             byData.offer(path, node.dataLength());

@@ -39,7 +39,6 @@ public final class LargeWritePermit implements TimedTask {
     private final LargeWriteQueue queue;
     private final LargeWriteArbiter arbiter = new LargeWriteArbiter();
     private final long serverId;
-    private final boolean shadow;
 
     private Phase phase = Phase.IDLE;
     private int term;
@@ -47,15 +46,13 @@ public final class LargeWritePermit implements TimedTask {
     private long nextPollMillis;
     private long holdEndMillis;
 
-    /** @param shadow whether this server is a shadow, which sends no request to the leader */
-    public LargeWritePermit(
-            ServerContext server, MemberChannel channel, PausedConnections paused, long serverId, boolean shadow) {
+    public LargeWritePermit(ServerContext server, MemberChannel channel, PausedConnections paused, long serverId) {
         this.server = server;
         this.role = server.role();
         this.channel = channel;
         this.queue = paused.largeWrites();
         this.serverId = serverId;
-        this.shadow = shadow;
+
         channel.serve(
                 TYPE,
                 request -> new ChannelMessage(
@@ -100,7 +97,7 @@ public final class LargeWritePermit implements TimedTask {
     }
 
     private boolean hasArbiter() {
-        return !shadow && channel.leaderAccepts(TYPE);
+        return channel.leaderAccepts(TYPE);
     }
 
     private void send(boolean acquire) {

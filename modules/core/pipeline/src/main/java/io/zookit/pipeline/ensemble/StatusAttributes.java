@@ -39,7 +39,7 @@ public final class StatusAttributes {
     }
 
     /** Returns whether a member has published that it leads the current epoch. */
-    static boolean leads(MemberReport member, ServerRole role) {
+    public static boolean leads(MemberReport member, ServerRole role) {
         return Long.toString(Zxid.epoch(role.epochZxid()))
                 .equals(member.attributes().get(LED_EPOCH));
     }

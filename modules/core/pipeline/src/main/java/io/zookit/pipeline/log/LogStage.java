@@ -32,6 +32,7 @@ public final class LogStage implements EventHandler<LogEvent> {
     private Sequence taken = new Sequence();
     private long appendedZxid;
     private volatile long syncedZxid;
+
     private int batchBytes;
     private int batchTransactions;
 
@@ -79,7 +80,7 @@ public final class LogStage implements EventHandler<LogEvent> {
 
     private void append(LogEvent event) {
         if (batchTransactions == 0) {
-            statistics.logHang().begins(clock);
+            statistics.logHang().beginsWrite(event.zxid(), clock);
         }
         byte[] record = event.record();
         if (record == null) {
@@ -99,9 +100,10 @@ public final class LogStage implements EventHandler<LogEvent> {
         }
         long began = clock.monotonicMillis();
         log.sync();
-        statistics.syncMillis().add(clock.monotonicMillis() - began);
+        long ended = clock.monotonicMillis();
+        statistics.syncMillis().add(ended - began);
         statistics.syncBatch().add(batchTransactions);
-        statistics.logHang().ends();
+        statistics.logHang().endsWrite(ended);
         batchTransactions = 0;
         batchBytes = 0;
         syncedZxid = appendedZxid;

@@ -46,6 +46,7 @@ public final class RequestRouter {
             return;
         }
         request = sessions.filter(connection, request);
+        request.started(responses.cycleNanos());
         // On a shadow, the filter has refused all writes, and a sync completes without the leader.
         if (!request.needsLeader() || sessions.isShadow()) {
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);

@@ -6,6 +6,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.audit.AuditedWrites;
+import io.zookit.monitoring.usage.SlowRequests;
 import io.zookit.monitoring.usage.UsageSamples;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.CapacityError;
@@ -24,6 +25,7 @@ import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.spi.ServerClock;
 import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayNotice.Kind;
@@ -53,6 +55,8 @@ public final class ResponseSequencer {
     private final UsageSamples usage;
     private final RunQueue runQueue;
     private final MoveReplay replay;
+    private final ServerClock clock;
+    private final SlowRequestRecorder slow;
     private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
     private long nowNanos;
     /** The result of the current read. It is a field because the callback that writes the response sets it. */
@@ -76,6 +80,8 @@ public final class ResponseSequencer {
         this.limits = limits;
         this.audit = audit;
         this.usage = usage;
+        this.clock = server.clock();
+        this.slow = new SlowRequestRecorder(server, usage);
         this.replay = new MoveReplay(server, replies, memory, audit);
     }
 
@@ -92,6 +98,10 @@ public final class ResponseSequencer {
     /** Returns the samples of load by path, client and user. */
     public UsageSamples usage() {
         return usage;
+    }
+
+    public SlowRequests slowRequests() {
+        return slow.requests();
     }
 
     /** Returns the start time of the current cycle. */
@@ -300,6 +310,9 @@ public final class ResponseSequencer {
     }
 
     private void respond(ClientConnection connection, ReadRequest<?> request) {
+        // A simple read is too short to be worth two readings of the clock.
+        boolean timed = !request.isSimple();
+        long startNanos = timed ? clock.monotonicNanos() : 0;
         if (!connection.isClosed()) {
             long zxid = request.replyZxid(state.tree().lastZxid());
             ReadContext context = context(connection);
@@ -325,7 +338,7 @@ public final class ResponseSequencer {
                 replies.disconnect(connection);
             }
         }
-        responded(connection, request, request.code(), false);
+        responded(connection, request, request.code(), false, timed ? clock.monotonicNanos() - startNanos : 0);
     }
 
     /** Checks the size of a response against the limits. Returns OK or the error code. */
@@ -367,7 +380,7 @@ public final class ResponseSequencer {
         if (txn instanceof Txn.CloseSession) {
             replies.close(connection);
         }
-        responded(connection, request, txn instanceof Txn.Rejected ? null : request.code(), true);
+        responded(connection, request, txn instanceof Txn.Rejected ? null : request.code(), true, 0);
     }
 
     /** Writes the response body of an applied write, and returns its error code. */
@@ -380,9 +393,17 @@ public final class ResponseSequencer {
         return reported.error();
     }
 
-    private void responded(ClientConnection connection, Request request, @Nullable OpCode operation, boolean update) {
+    private void responded(
+            ClientConnection connection,
+            Request request,
+            @Nullable OpCode operation,
+            boolean update,
+            long executionNanos) {
         long latencyNanos = Math.max(0, nowNanos - request.receivedNanos());
         statistics.latency(latencyNanos, update);
+        if (latencyNanos + executionNanos >= SlowRequests.THRESHOLD_NANOS) {
+            slow.record(connection, request, nowNanos, executionNanos);
+        }
         if (operation != null) {
             statistics.countOperation(operation);
         }

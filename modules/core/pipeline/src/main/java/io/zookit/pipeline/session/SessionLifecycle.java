@@ -121,7 +121,7 @@ public final class SessionLifecycle {
         Resumption.Action action = resumption.actionOn(
                 new Resumption.Server(isShadow(), role.readsOnly(), logsMoves, role.forwards(), opensLocal()));
         Connect connect = new Connect(connection, timeoutMillis, 0);
-        switch (action) {
+        switch (action == Resumption.Action.ATTACH && owners.isRevoked(sessionId) ? Resumption.Action.REFUSE : action) {
             case CLOSE -> replies.close(connection);
             case REFUSE -> connects.refuse(connection, sessionId);
             case CONDITIONAL_MOVE -> requestConditionalMove(request, connection, timeoutMillis);
@@ -236,12 +236,40 @@ public final class SessionLifecycle {
         }
     }
 
+    // ---- requests of operators
+
+    /**
+     * Ends a local session, or {@linkplain SessionOwners#revoke revokes} a global one. Returns false if this server cannot do that now.
+     *
+     * @param now whether a global session expires at once, although its client may still rely on its lease
+     */
+    public boolean revoke(Session<ClientConnection> session, boolean now) {
+        if (session.isLocal()) {
+            ClientConnection connection = session.connection();
+            session.on(SessionEvent.EXPIRED);
+            removeLocal(session);
+            if (connection != null) {
+                replies.close(connection);
+            }
+        } else if (!owners.revoke(session.id())) {
+            return false;
+        } else if (now) {
+            tracker.expireNow(session.id());
+        }
+        return true;
+    }
+
+    /** Returns whether this server leads, and has revoked a session. */
+    public boolean isRevoked(long sessionId) {
+        return owners.isRevoked(sessionId);
+    }
+
     // ---- decisions of the leader
 
     /** Handles an applied transaction, if it creates, moves or closes a session. */
     public void applied(TxnHeader header, Txn txn, @Nullable ClientConnection requester) {
         if (txn instanceof Txn.CreateSession create) {
-            created(header.sessionId(), create.timeoutMillis(), requester);
+            created(header, create.timeoutMillis(), requester);
         } else if (txn instanceof Txn.CloseSession) {
             closed(header.sessionId(), requester);
         } else if (txn instanceof Txn.Rejected rejected && MoveRecords.hasToken(header)) {
@@ -249,7 +277,8 @@ public final class SessionLifecycle {
         }
     }
 
-    private void created(long sessionId, int timeoutMillis, @Nullable ClientConnection requester) {
+    private void created(TxnHeader header, int timeoutMillis, @Nullable ClientConnection requester) {
+        long sessionId = header.sessionId();
         Session<ClientConnection> existing = state.sessions().find(sessionId);
         if (existing != null) {
             // The transaction only records a longer timeout.
@@ -260,6 +289,7 @@ public final class SessionLifecycle {
         Session<ClientConnection> session = upgraded == null
                 ? state.sessions().add(sessionId, timeoutMillis)
                 : state.sessions().add(upgraded);
+        session.created(header.timeMillis());
         session.loggedTimeoutMillis(timeoutMillis);
         if (upgraded != null) {
             boolean unfenced = role.serves() && !role.fencesSessions();
@@ -348,6 +378,7 @@ public final class SessionLifecycle {
     // ---- attaching and fencing
 
     private void attachNew(ClientConnection connection, Session<ClientConnection> session) {
+        session.created(server.clock().wallMillis());
         attach(connection, session);
         server.statistics().countOperation(OpCode.CREATE_SESSION);
         long nowNanos = server.clock().monotonicNanos();

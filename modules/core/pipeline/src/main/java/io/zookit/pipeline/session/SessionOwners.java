@@ -38,6 +38,9 @@ public final class SessionOwners {
     /** Used instead of a learner's link id when the session's client is connected to this server. */
     static final long HERE = Long.MIN_VALUE;
 
+    /** The owner of a revoked session. */
+    private static final long NOBODY = HERE + 1;
+
     private static final int UNKNOWN_TIMEOUT = 0;
 
     /**
@@ -192,7 +195,7 @@ public final class SessionOwners {
         }
     }
 
-    /** Restarts the timeouts of the given sessions, and returns the ids of those that are unknown or closing. */
+    /** Restarts the timeouts of the given sessions, and returns the ids of those that are unknown, closing or revoked. */
     List<Long> restartTimeouts(List<TouchedSession> sessions) {
         List<Long> refused = new ArrayList<>();
         for (TouchedSession touched : sessions) {
@@ -207,6 +210,9 @@ public final class SessionOwners {
     private boolean restartTimeout(long sessionId, int timeoutMillis) {
         Session<ClientConnection> session = find(sessionId);
         if (session == null || session.isClosing()) {
+            return false;
+        }
+        if (isRevoked(sessionId)) {
             return false;
         }
         expiry.touch(sessionId, timeoutMillis, server.clock().monotonicMillis());
@@ -317,6 +323,36 @@ public final class SessionOwners {
     /** Returns the number of session revalidations and moves that learners have requested since startup. */
     public long revalidationCount() {
         return revalidations;
+    }
+
+    /**
+     * Stops serving a session, by moving it to no server. Every member then closes its connection, and this leader refuses its writes,
+     * reconnects and lease renewals. Its timeout keeps running, so it expires after the last lease that it was granted. The next leader does not
+     * know of the revocation.
+     *
+     * @return false if this server does not lead, does not know the session, or has no proposal credit
+     */
+    boolean revoke(long sessionId) {
+        Session<ClientConnection> revoked = state.sessions().find(sessionId);
+        if (revoked == null || !role.leads() || !proposals.hasCreditForRemoval()) {
+            return false;
+        }
+        if (!isRevoked(sessionId) && !revoked.isClosing()) {
+            owners.put(sessionId, NOBODY);
+            ClientConnection connection = revoked.on(SessionEvent.MOVE_PROPOSED);
+            if (connection != null) {
+                replies.fence(connection, false);
+            }
+            if (role.fencesSessions()) {
+                proposeMove(sessionId, UNKNOWN_TIMEOUT, MoveRecords.NO_TOKEN);
+            }
+        }
+        return true;
+    }
+
+    boolean isRevoked(long sessionId) {
+        Long link = owners.get(sessionId);
+        return link != null && link == NOBODY;
     }
 
     /** Removes a closed session. */

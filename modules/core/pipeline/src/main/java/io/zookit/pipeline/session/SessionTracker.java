@@ -102,6 +102,12 @@ public final class SessionTracker implements TimedTask {
         expiry.touch(sessionId, timeoutMillis, server.clock().monotonicMillis());
     }
 
+    /** Expires a global session without waiting for its timeout. */
+    void expireNow(long sessionId) {
+        untrack(sessionId);
+        expired.add(sessionId);
+    }
+
     void untrack(long sessionId) {
         expiry.remove(sessionId);
     }

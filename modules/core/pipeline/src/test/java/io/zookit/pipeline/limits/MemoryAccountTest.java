@@ -111,4 +111,17 @@ class MemoryAccountTest {
         assertTrue(memory.reserveBacklog(0));
         assertEquals(0, memory.transientCharges().get("backlog"));
     }
+
+    @Test
+    void tlsSessionsCountTowardTheMemoryOfTheConnections() {
+        ConnectionMemory secure = new ConnectionMemory();
+        assertTrue(memory.chargeTransport(secure, 6_000));
+        assertEquals(6_000, memory.residentClientBytes());
+
+        assertFalse(memory.chargeTransport(secure, Integer.MAX_VALUE));
+        assertFalse(memory.openConnection(1));
+
+        assertTrue(memory.chargeTransport(secure, 0));
+        assertTrue(memory.openConnection(1));
+    }
 }

@@ -86,6 +86,11 @@ public final class Connection<M> {
         return dialed.isOver() && accepted.isOver();
     }
 
+    /** Returns whether a direction delivers no further messages, even if neither end has noticed. */
+    public boolean isBroken() {
+        return dialed.ended || accepted.ended;
+    }
+
     /** Returns whether one end is on the given machine. */
     public boolean touches(int node) {
         return dialed.from == node || dialed.to == node;

@@ -12,6 +12,9 @@ public final class AvailabilityMistakes {
     private static final String ZAB = "zab";
 
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
+            mutant(
+                    Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE,
+                    new Edit(PIPELINE, "SessionLifecycle", "else if (now)", "else")),
             mutant(Mutant.COMMIT_OVERTAKES_SYNC, new Edit(ZAB, "Leading", "syncs.releaseBefore(zxid);", "")),
             mutant(
                     Mutant.CUMULATIVE_COMMIT_TO_APACHE,

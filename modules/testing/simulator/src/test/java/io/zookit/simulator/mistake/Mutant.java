@@ -291,4 +291,8 @@ public enum Mutant {
     POSITION_AHEAD_OF_THE_LOG,
     /** The background check finds a damaged file, and does not replace it. */
     SCRUBBER_WRITES_NO_SNAPSHOT,
+
+    // Operators.
+    /** A session that an operator has closed expires before its lease has ended. */
+    CLOSED_SESSION_EXPIRES_AT_ONCE,
 }

@@ -1,0 +1,209 @@
+package io.zookit.pipeline.query;
+
+import io.zookit.model.Zxid;
+import io.zookit.monitoring.audit.AuditedWrites;
+import io.zookit.operation.Caller;
+import io.zookit.operation.QueryControl;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.schedule.StateTaskQueue;
+import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.spi.ServerClock;
+import io.zookit.wire.JsonWriter;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.MemberQuery;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Routes each {@link MemberQuery} to its member, and keeps the result until the caller fetches it. A message between two members holds the query's id,
+ * whether it is a result, and the query or the result.
+ *
+ * <p>Used only by the state thread, except for {@link #submit}.
+ */
+public final class MemberQueries implements QueryControl, TimedTask {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberQueries.class);
+    private static final int QUERIES_MAX = 32;
+    private static final int RESULT_BYTES_MAX = 512 << 10;
+    private static final int RESULT_MILLIS = 10_000;
+
+    private record Pending(CompletableFuture<byte[]> result, long startMillis) {}
+
+    private final ServerClock clock;
+    private final long serverId;
+    private final MemberMailbox mailbox;
+    private final StateTaskQueue tasks;
+    private final AuditedWrites audit;
+
+    /** The queries that another member has to answer, and those whose result a client has to fetch. Both are oldest first. */
+    private final Map<Long, Pending> relayed = new LinkedHashMap<>();
+
+    private final Map<Long, Pending> unfetched = new LinkedHashMap<>();
+    private Function<MemberQuery, Map<String, ?>> handler = query -> failure("it is starting");
+    private long nextId;
+
+    public MemberQueries(
+            ServerClock clock, long serverId, MemberMailbox mailbox, StateTaskQueue tasks, AuditedWrites audit) {
+        this.clock = clock;
+        this.serverId = serverId;
+        this.mailbox = mailbox;
+        this.tasks = tasks;
+        this.audit = audit;
+        // A client that reconnects to another member, or to a restarted one, must not find the result of another query.
+        this.nextId = (serverId << 56) ^ (clock.wallMillis() << 12);
+        mailbox.onMessage(this::received);
+    }
+
+    /** Sets the function that executes a query on this member. */
+    public void handler(Function<MemberQuery, Map<String, ?>> local) {
+        handler = local;
+    }
+
+    /** Runs a query on behalf of the server itself. The future completes on the state thread, with JSON in UTF-8. Thread-safe. */
+    public CompletableFuture<byte[]> submit(long target, MemberQuery query) {
+        CompletableFuture<byte[]> result = new CompletableFuture<>();
+        // A separate task keeps the consensus from being called while a response is being written.
+        tasks.addAndSchedule(() -> dispatch(target, query, result));
+        return result;
+    }
+
+    @Override
+    public OptionalLong start(long target, MemberQuery query, Caller caller) {
+        if (unfetched.size() >= QUERIES_MAX) {
+            return OptionalLong.empty();
+        }
+        audit(query, caller, true);
+        long id = nextId++;
+        unfetched.put(id, new Pending(submit(target, query), clock.monotonicMillis()));
+        return OptionalLong.of(id);
+    }
+
+    @Override
+    public void denied(MemberQuery query, Caller caller) {
+        audit(query, caller, false);
+    }
+
+    private void audit(MemberQuery query, Caller caller, boolean authorized) {
+        if (query.closesSession() && caller instanceof ClientConnection connection) {
+            audit.sessionCloseRequested(
+                    caller,
+                    connection.peer(),
+                    query.argument(),
+                    query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW,
+                    authorized);
+            if (authorized) {
+                LOG.info(
+                        "Close of session {} requested by session {} from {}",
+                        Zxid.text(query.argument()),
+                        Zxid.text(caller.sessionId()),
+                        connection.peer().remoteAddress());
+            }
+        }
+    }
+
+    @Override
+    public byte @Nullable [] takeResult(long id) {
+        Pending query = unfetched.get(id);
+        if (query == null) {
+            return encode(failure("its result is no longer available"));
+        } else if (!query.result().isDone()) {
+            return null;
+        }
+        unfetched.remove(id);
+        return query.result().join();
+    }
+
+    private void dispatch(long target, MemberQuery query, CompletableFuture<byte[]> result) {
+        if (target == serverId || target == MemberQuery.CONNECTED_SERVER) {
+            result.complete(execute(query));
+            return;
+        }
+        String obstacle = mailbox.obstacle(target);
+        if (obstacle != null) {
+            result.complete(encode(failure(obstacle)));
+            return;
+        }
+        long id = nextId++;
+        relayed.put(id, new Pending(result, clock.monotonicMillis()));
+        send(target, id, false, query.encode());
+    }
+
+    private void send(long recipient, long id, boolean isResult, byte[] body) {
+        mailbox.send(
+                recipient,
+                ByteBuffer.allocate(Long.BYTES + 1 + body.length)
+                        .putLong(id)
+                        .put((byte) (isResult ? 1 : 0))
+                        .put(body)
+                        .array());
+    }
+
+    private void received(long sender, byte[] message) {
+        JuteReader reader = JuteReader.of(message);
+        long id = reader.readLong();
+        if (!reader.readBoolean()) {
+            send(sender, id, true, execute(MemberQuery.read(reader)));
+            return;
+        }
+        Pending query = relayed.remove(id);
+        if (query != null) {
+            query.result().complete(reader.readRaw(reader.remaining()));
+        }
+    }
+
+    private byte[] execute(MemberQuery query) {
+        byte[] result = encode(handler.apply(query));
+        return result.length <= RESULT_BYTES_MAX
+                ? result
+                : encode(failure("its result exceeds " + RESULT_BYTES_MAX + " bytes"));
+    }
+
+    static Map<String, ?> failure(String reason) {
+        return Map.of("error", reason);
+    }
+
+    private static byte[] encode(Map<String, ?> result) {
+        return JsonWriter.text(result, JsonWriter.Style.JAVASCRIPT).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void run(long nowMillis) {
+        while (deadline(relayed, MemberMailbox.EXPIRY_MILLIS) <= nowMillis) {
+            removeOldest(relayed)
+                    .result()
+                    .complete(
+                            encode(
+                                    failure(
+                                            "it did not respond; it may be down or overloaded, or run Apache ZooKeeper or an earlier build")));
+        }
+        while (deadline(unfetched, RESULT_MILLIS) <= nowMillis) {
+            removeOldest(unfetched);
+        }
+    }
+
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        return Math.min(deadline(relayed, MemberMailbox.EXPIRY_MILLIS), deadline(unfetched, RESULT_MILLIS));
+    }
+
+    private static long deadline(Map<Long, Pending> queries, int lifetimeMillis) {
+        return queries.isEmpty()
+                ? Long.MAX_VALUE
+                : queries.values().iterator().next().startMillis() + lifetimeMillis;
+    }
+
+    private static Pending removeOldest(Map<Long, Pending> queries) {
+        Iterator<Pending> values = queries.values().iterator();
+        Pending oldest = values.next();
+        values.remove();
+        return oldest;
+    }
+}

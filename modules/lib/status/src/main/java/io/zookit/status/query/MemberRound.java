@@ -1,0 +1,77 @@
+package io.zookit.status.query;
+
+import io.zookit.wire.ControlRequest;
+import io.zookit.wire.MemberQuery;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** The queries of one command. A member that fails a query is recorded as missing, and is not asked again. Not thread-safe. */
+final class MemberRound {
+    private static final long POLL_MILLIS_MAX = 50;
+
+    private final ControlChannel channel;
+    private final List<Fields> members;
+    private final Map<Long, String> missing = new TreeMap<>();
+
+    MemberRound(ControlChannel channel) throws InterruptedException {
+        this.channel = channel;
+        this.members = run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(MemberQuery.Kind.MEMBERS, 0))
+                .rows("members");
+    }
+
+    /** Runs one query. The server ends a query that takes too long. */
+    static Fields run(ControlChannel channel, long serverId, MemberQuery query) throws InterruptedException {
+        long id = channel.send(ControlRequest.QUERY, serverId, query.encode()).readLong();
+        for (long pollMillis = 1; ; pollMillis = Math.min(POLL_MILLIS_MAX, pollMillis + 2)) {
+            byte[] json =
+                    channel.send(ControlRequest.QUERY_RESULT, id, new byte[0]).readBuffer();
+            if (json != null) {
+                Fields result = Fields.parse(json);
+                if (result.has("error")) {
+                    throw new QueryException(result.text("error"));
+                }
+                return result;
+            }
+            TimeUnit.MILLISECONDS.sleep(pollMillis);
+        }
+    }
+
+    /** Returns the ids of all members, starting with the connected server. */
+    List<Long> ids() {
+        return members.stream().map(member -> member.id("id")).toList();
+    }
+
+    /** Returns the ids of the members that have a flag, such as {@code leads}. */
+    List<Long> ids(String flag) {
+        return members.stream()
+                .filter(member -> member.flag(flag))
+                .map(member -> member.id("id"))
+                .toList();
+    }
+
+    /** Returns a member's result, which is empty if the member is missing. */
+    Fields ask(long serverId, MemberQuery query) throws InterruptedException {
+        try {
+            return missing.containsKey(serverId) ? new Fields() : run(channel, serverId, query);
+        } catch (QueryException failed) {
+            missing.put(serverId, String.valueOf(failed.getMessage()));
+            return new Fields();
+        }
+    }
+
+    /** Returns the reason for each missing member. */
+    Map<Long, String> missing() {
+        return missing;
+    }
+
+    /** Adds the field {@code missing} to a result. */
+    Fields complete(Fields result) {
+        return result.putRows(
+                "missing",
+                missing.entrySet().stream()
+                        .map(each -> new Fields().put("member", each.getKey()).put("reason", each.getValue()))
+                        .toList());
+    }
+}

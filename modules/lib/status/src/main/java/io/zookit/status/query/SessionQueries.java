@@ -1,0 +1,190 @@
+package io.zookit.status.query;
+
+import io.zookit.model.Escapes;
+import io.zookit.model.Zxid;
+import io.zookit.wire.MemberQuery;
+import io.zookit.wire.MemberQuery.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists, shows and closes the sessions of a whole ensemble. Each result names the members that are missing from it. Not thread-safe. */
+public final class SessionQueries {
+    private static final String SESSIONS = "sessions";
+    private static final String SESSION = "session";
+    private static final String STATE = "state";
+    private static final String CLOSING = "closing";
+
+    private final ControlChannel channel;
+
+    public SessionQueries(ControlChannel channel) {
+        this.channel = channel;
+    }
+
+    /**
+     * Lists sessions, in the order of their ids.
+     *
+     * @param filter text that the id, the user or the address contains, in any case
+     * @param rowsMax the number of rows to keep; the field {@code truncated} shows whether there are more
+     */
+    public Fields list(String filter, int rowsMax) throws InterruptedException {
+        String wanted = filter.toLowerCase(Locale.ROOT);
+        MemberRound round = new MemberRound(channel);
+        TreeMap<Long, Fields> sessions = collect(round, rowsMax + 1L, row -> Stream.of(SESSION, "user", "address")
+                .anyMatch(name -> row.text(name).toLowerCase(Locale.ROOT).contains(wanted)));
+        return round.complete(new Fields()
+                .putRows(SESSIONS, sessions.values().stream().limit(rowsMax).toList())
+                .put("truncated", sessions.size() > rowsMax));
+    }
+
+    private static TreeMap<Long, Fields> collect(MemberRound round, long rowsMax, Predicate<Fields> wanted)
+            throws InterruptedException {
+        TreeMap<Long, Fields> sessions = new TreeMap<>();
+        Kind kind = Kind.ALL_SESSIONS;
+        for (long member : round.ids()) {
+            Fields page = new Fields().put("next", Zxid.text(Long.MIN_VALUE));
+            while (page.has("next")) {
+                page = round.ask(member, new MemberQuery(kind, SessionId.parseHex(page.text("next"))));
+                page.rows(SESSIONS).stream()
+                        .filter(wanted)
+                        .forEach(row ->
+                                sessions.merge(SessionId.parseHex(row.text(SESSION)), row, SessionQueries::merge));
+                while (sessions.size() > rowsMax) {
+                    sessions.pollLastEntry();
+                }
+            }
+            kind = Kind.OWN_SESSIONS;
+        }
+        sessions.values().forEach(session -> settleState(session, round));
+        return sessions;
+    }
+
+    /** Combines the reports of two members. The one that has the connection takes precedence. */
+    private static Fields merge(Fields first, Fields second) {
+        Fields preferred = second.has("member") ? second : first;
+        Fields other = second.has("member") ? first : second;
+        other.map().forEach((name, value) -> preferred.map().putIfAbsent(name, value));
+        return other.text(STATE).equals(CLOSING) ? preferred.put(STATE, CLOSING) : preferred;
+    }
+
+    private static Fields settleState(Fields session, MemberRound round) {
+        return session.has(STATE)
+                ? session
+                : session.put(STATE, round.missing().isEmpty() || session.flag("local") ? "disconnected" : "unknown");
+    }
+
+    /**
+     * Describes one session.
+     *
+     * @param ids see {@link SessionId#candidates}
+     * @throws QueryException if no member knows it
+     */
+    public Fields show(List<Long> ids) throws InterruptedException {
+        MemberRound round = new MemberRound(channel);
+        for (long id : ids) {
+            Optional<Fields> session = find(round, id);
+            if (session.isPresent()) {
+                return round.complete(session.get());
+            }
+        }
+        throw new QueryException("Session " + Zxid.text(ids.get(0)) + " does not exist"
+                + (round.missing().isEmpty()
+                        ? "."
+                        : ", unless it is local to a member that did not report: "
+                                + round.missing().keySet() + "."));
+    }
+
+    private static Optional<Fields> find(MemberRound round, long sessionId) throws InterruptedException {
+        List<Fields> reports = new ArrayList<>();
+        for (long member : round.ids()) {
+            reports.addAll(
+                    round.ask(member, new MemberQuery(Kind.SESSION, sessionId)).rows(SESSIONS));
+        }
+        return reports.stream().reduce(SessionQueries::merge).map(session -> settleState(session, round));
+    }
+
+    /**
+     * Lists the owner of an ephemeral znode, or the holders and waiters of a lock or an election, each with its session's fields.
+     *
+     * @throws QueryException if the znode does not exist
+     */
+    public Fields owner(String path) throws InterruptedException {
+        Fields found;
+        try {
+            found = MemberRound.run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(Kind.OWNER, 0, path));
+        } catch (QueryException failed) {
+            throw new QueryException(Escapes.unprintable(path) + ": " + failed.getMessage() + ".");
+        }
+        List<Fields> contenders = found.rows("contenders");
+        Set<String> ids = contenders.stream().map(each -> each.text(SESSION)).collect(Collectors.toSet());
+        MemberRound round = new MemberRound(channel);
+        Map<Long, Fields> sessions =
+                ids.isEmpty() ? Map.of() : collect(round, ids.size(), row -> ids.contains(row.text(SESSION)));
+        for (Fields contender : contenders) {
+            contender
+                    .map()
+                    .putAll(sessions.getOrDefault(
+                                    SessionId.parseHex(contender.text(SESSION)), new Fields().put(STATE, "ended"))
+                            .map());
+        }
+        return round.complete(new Fields()
+                .put("path", path)
+                .putRows("contenders", contenders)
+                .put("truncated", found.number("total") > contenders.size()));
+    }
+
+    /** The progress of {@link #close}. */
+    public enum Progress {
+        /** The request could not be executed yet, for example during an election. */
+        PENDING,
+        /** The session is no longer served, and expires within its timeout. */
+        CLOSING,
+        ENDED
+    }
+
+    /**
+     * Stops serving a session. A new leader does not know of this, so repeat the call until the session has ended.
+     *
+     * @param session a result of {@link #show}
+     * @param now whether to delete its ephemeral znodes at once, although its client may still believe that it owns them
+     * @throws QueryException if the ensemble cannot close the session in that way
+     */
+    public Progress close(Fields session, boolean now) throws InterruptedException {
+        long id = SessionId.parseHex(session.text(SESSION));
+        MemberRound round = new MemberRound(channel);
+        boolean local = session.flag("local");
+        List<Long> responsible = local ? List.of(session.id("member")) : round.ids("leads");
+        if (responsible.isEmpty()) {
+            if (round.ids("without_leases").isEmpty()) {
+                return Progress.PENDING;
+            }
+            throw new QueryException("Closing a session requires a leader that runs Zookit.");
+        }
+        Set<Long> silent =
+                session.rows("missing").stream().map(each -> each.id("member")).collect(Collectors.toSet());
+        if (!now
+                && session.text(STATE).equals("unknown")
+                && round.ids("without_leases").stream().anyMatch(silent::contains)) {
+            throw new QueryException(
+                    "The session may be connected to an Apache ZooKeeper member, which would serve it until it has ended. It can only be closed immediately (--now). Nothing was changed.");
+        }
+        long member = responsible.get(0);
+        List<Fields> found =
+                round.ask(member, new MemberQuery(Kind.SESSION, id)).rows(SESSIONS);
+        if (found.isEmpty()) {
+            return round.missing().isEmpty() ? Progress.ENDED : Progress.PENDING;
+        }
+        session.put("local", found.get(0).flag("local"));
+        boolean closing = (!now && found.get(0).text(STATE).equals(CLOSING))
+                || round.ask(member, new MemberQuery(now ? Kind.CLOSE_SESSION_NOW : Kind.CLOSE_SESSION, id))
+                        .flag("accepted");
+        return closing ? Progress.CLOSING : Progress.PENDING;
+    }
+}

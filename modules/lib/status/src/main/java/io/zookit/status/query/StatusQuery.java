@@ -1,0 +1,24 @@
+package io.zookit.status.query;
+
+import io.zookit.status.MemberStatus;
+import io.zookit.wire.MemberQuery;
+import java.util.Optional;
+
+/** Obtains a member's status through a client session or through another member, instead of with a four-letter command. */
+public final class StatusQuery {
+    /** Requests what {@code memb} shows to anyone. */
+    public static final MemberQuery PUBLIC = new MemberQuery(MemberQuery.Kind.STATUS, 0);
+
+    private StatusQuery() {}
+
+    /** Returns the complete status of the connected server. */
+    public static Optional<MemberStatus> complete(ControlChannel channel) throws InterruptedException {
+        return status(
+                MemberRound.run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(MemberQuery.Kind.STATUS, 1)));
+    }
+
+    /** Returns the status in a result, or empty if the query has failed. */
+    public static Optional<MemberStatus> status(Fields result) {
+        return MemberStatus.parse(result.text("status"));
+    }
+}

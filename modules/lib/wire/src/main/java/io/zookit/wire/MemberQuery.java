@@ -1,0 +1,73 @@
+package io.zookit.wire;
+
+import java.util.stream.Stream;
+
+/**
+ * An operator's request for one member, which any member can relay. Its result is a JSON object, with the field {@code error} if it has failed.
+ *
+ * @param argument depends on the kind; 0 if the kind describes none
+ * @param path the znode of {@link Kind#OWNER}, and otherwise empty
+ */
+public record MemberQuery(Kind kind, long argument, String path) {
+    /** Stands for the server to which the client is connected. */
+    public static final long CONNECTED_SERVER = -1;
+
+    /** The kinds of queries. Their names are part of the protocol. */
+    public enum Kind {
+        /** The ids of this server, its leader and all members. */
+        MEMBERS,
+        /** The response to {@code memb}. With the argument 1, it includes the fields that anonymous clients may not see. */
+        STATUS,
+        /** A page of the sessions that are connected to the member or local to it, with ids above the argument. */
+        OWN_SESSIONS,
+        /** Like {@link #OWN_SESSIONS}, but with every global session. */
+        ALL_SESSIONS,
+        /** The session whose id is the argument. */
+        SESSION,
+        /** The ephemeral znode at the path, or the contenders below it. */
+        OWNER,
+        /** The rankings of the load, with as many entries as the argument. */
+        TOP,
+        /** The recent slow requests and log writes. */
+        SLOW_REQUESTS,
+        /** Stops serving the session whose id is the argument, so that it expires. */
+        CLOSE_SESSION,
+        /** Like {@link #CLOSE_SESSION}, but expires the session at once. */
+        CLOSE_SESSION_NOW,
+        /** A kind that only a later build knows. */
+        UNKNOWN
+    }
+
+    /** Creates a query without a path. */
+    public MemberQuery(Kind kind, long argument) {
+        this(kind, argument, "");
+    }
+
+    /** Returns whether this query closes a session. */
+    public boolean closesSession() {
+        return kind == Kind.CLOSE_SESSION || kind == Kind.CLOSE_SESSION_NOW;
+    }
+
+    /** Returns the encoded query. */
+    public byte[] encode() {
+        JuteWriter writer = new JuteWriter(64);
+        writer.writeString(kind.name());
+        writer.writeLong(argument);
+        writer.writeString(path);
+        return writer.toByteArray();
+    }
+
+    /**
+     * Decodes a query.
+     *
+     * @throws WireFormatException if it is malformed
+     */
+    public static MemberQuery read(JuteReader reader) {
+        String name = reader.readRequiredString();
+        Kind kind = Stream.of(Kind.values())
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElse(Kind.UNKNOWN);
+        return new MemberQuery(kind, reader.readLong(), reader.readRequiredString());
+    }
+}

@@ -1,0 +1,52 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.world.RandomStream;
+import io.zookit.wire.MemberQuery;
+import java.util.List;
+
+/** An operator who closes random sessions through any member while faults are injected. Their leases must still hold (invariants I29 and R1). */
+final class SessionCloser {
+    static final long FIRST_SEED = 700_000_000;
+    private static final long SEEDS = 100_000_000;
+    private static final long INTERVAL_MICROS_MAX = 400_000;
+
+    private final World world;
+    private final RandomStream chance;
+
+    SessionCloser(World world) {
+        this.world = world;
+        this.chance = world.chance.named("session closer");
+    }
+
+    void start() {
+        long seed = world.options.seed();
+        if (seed >= FIRST_SEED && seed < FIRST_SEED + SEEDS) {
+            world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::close);
+        }
+    }
+
+    private void close() {
+        SimulatedServer entry = chance.of(world.servers);
+        ServerProcess process = entry.process();
+        // A server that has been deposed, or has never led, must refuse.
+        SimulatedServer target = world.servers.stream()
+                .filter(server -> server.leads() && chance.percent(90))
+                .findFirst()
+                .orElse(chance.of(world.servers));
+        if (process != null
+                && process.replica().isServing()
+                && !process.replica().state().sessions().isEmpty()) {
+            long sessionId = chance.of(List.copyOf(process.replica().state().sessions()));
+            process.enter(() -> process.replica()
+                    .query(target.id(), new MemberQuery(MemberQuery.Kind.CLOSE_SESSION, sessionId), result -> {
+                        if (result.contains("\"accepted\":true")) {
+                            world.trace(
+                                    entry.id(),
+                                    entry == target ? "session closed" : "session closed by relay",
+                                    sessionId,
+                                    0);
+                        }
+                    }));
+        }
+    }
+}

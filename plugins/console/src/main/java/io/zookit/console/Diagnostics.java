@@ -1,0 +1,78 @@
+package io.zookit.console;
+
+import io.zookit.status.query.Fields;
+import io.zookit.status.query.LoadQueries;
+import io.zookit.status.query.QueryException;
+import io.zookit.status.query.SessionId;
+import io.zookit.status.query.SessionQueries;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the diagnostics views, with the queries of {@code zkTool.sh} and the permissions of the visitor. */
+final class Diagnostics {
+    /** The heap of a session's row, until the response has been written. */
+    private static final int ROW_BYTES = 4_096;
+
+    private static final int SESSIONS_MAX = 1_000;
+    private static final int TOP_COUNT = 10;
+    private static final int SLOW_COUNT = 100;
+
+    private interface Query {
+        Fields run() throws InterruptedException;
+    }
+
+    private final SessionQueries sessions;
+    private final LoadQueries load;
+
+    Diagnostics(Znodes visitor) {
+        this.sessions = new SessionQueries(visitor::control);
+        this.load = new LoadQueries(visitor::control);
+    }
+
+    Map<String, @Nullable Object> view(Map<String, String> parameters) {
+        String view = parameters.getOrDefault("view", "");
+        return run(() -> switch (view) {
+            case "sessions" ->
+                sessions.list(parameters.getOrDefault("filter", ""), (int)
+                        Math.min(SESSIONS_MAX, ResponseLimits.BUFFER_BYTES / ROW_BYTES));
+            case "session" -> session(parameters);
+            case "owner" -> sessions.owner(QueryHandler.path(parameters));
+            case "top" -> load.top(TOP_COUNT);
+            case "slow" -> load.slowRequests(SLOW_COUNT);
+            default -> throw new RefusedException(RefusedException.NOT_FOUND, "unknown view: " + view);
+        });
+    }
+
+    /** Stops serving a session, and does not wait until it has expired. */
+    Map<String, @Nullable Object> close(Map<String, String> parameters) {
+        return run(() -> {
+            if (sessions.close(session(parameters), parameters.containsKey("now")) == SessionQueries.Progress.PENDING) {
+                throw new RefusedException(
+                        RefusedException.UNAVAILABLE, "the leader has not confirmed the request; try again");
+            }
+            return new Fields();
+        });
+    }
+
+    private Fields session(Map<String, String> parameters) throws InterruptedException {
+        List<Long> ids;
+        try {
+            ids = SessionId.candidates(parameters.getOrDefault("id", ""));
+        } catch (IllegalArgumentException invalid) {
+            throw new RefusedException(RefusedException.BAD_REQUEST, String.valueOf(invalid.getMessage()));
+        }
+        return sessions.show(ids);
+    }
+
+    private static Map<String, @Nullable Object> run(Query query) {
+        try {
+            return query.run().map();
+        } catch (QueryException failed) {
+            throw new RefusedException(RefusedException.CONFLICT, String.valueOf(failed.getMessage()));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new RefusedException(RefusedException.UNAVAILABLE, "the server is stopping");
+        }
+    }
+}
