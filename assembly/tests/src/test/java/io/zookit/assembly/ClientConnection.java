@@ -1,7 +1,12 @@
 package io.zookit.assembly;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.model.OpCode;
 import io.zookit.simulator.ClientCodec;
 import io.zookit.simulator.ClientFrame;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.Xid;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,6 +19,8 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.proto.ConnectRequest;
@@ -30,16 +37,23 @@ final class ClientConnection implements AutoCloseable {
     private final ClientCodec codec = new ClientCodec();
     private final byte[] buffer = new byte[8_192];
 
+    /** The socket, or its TLS layer. */
+    private Socket stream = socket;
+
     /** Connects to a loopback port and performs the handshake. The timeout applies to each of the two. */
-    ConnectResponse connect(int port, ConnectRequest request, int timeoutMillis) throws IOException {
+    ConnectResponse connect(int port, Optional<SSLSocketFactory> tls, ConnectRequest request, int timeoutMillis)
+            throws IOException {
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(timeoutMillis);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMillis);
+        if (tls.isPresent()) {
+            stream = tls.get().createSocket(socket, "127.0.0.1", port, true);
+        }
         ByteArrayOutputStream encoded = new ByteArrayOutputStream();
         request.serialize(BinaryOutputArchive.getArchive(encoded), "connect");
-        socket.getOutputStream().write(framed(encoded.toByteArray()));
+        stream.getOutputStream().write(framed(encoded.toByteArray()));
 
-        DataInputStream input = new DataInputStream(socket.getInputStream());
+        DataInputStream input = new DataInputStream(stream.getInputStream());
         int length = input.readInt();
         if (length < 0 || length > CONNECT_RESPONSE_BYTES_MAX) {
             throw new AssertionError("The server on port " + port + " sent a connect response of " + length + " bytes");
@@ -53,6 +67,21 @@ final class ClientConnection implements AutoCloseable {
         return response;
     }
 
+    /** Logs in with the digest scheme. Call directly after {@link #connect}. */
+    void authenticate(String credentials) throws IOException {
+        JuteWriter request = new JuteWriter(64);
+        request.writeInt(Xid.AUTH);
+        request.writeInt(OpCode.AUTH.code());
+        request.writeInt(0);
+        request.writeString("digest");
+        request.writeString(credentials);
+        stream.getOutputStream().write(framed(request.toByteArray()));
+        DataInputStream input = new DataInputStream(stream.getInputStream());
+        // The length, the xid and the zxid precede the error code.
+        input.skipNBytes(2 * Integer.BYTES + Long.BYTES);
+        assertEquals(0, input.readInt(), "the error code of the login");
+    }
+
     private static byte[] framed(byte[] body) {
         return ByteBuffer.allocate(Integer.BYTES + body.length)
                 .putInt(body.length)
@@ -64,7 +93,7 @@ final class ClientConnection implements AutoCloseable {
     void send(List<ClientFrame> frames) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         frames.forEach(frame -> bytes.writeBytes(codec.request(frame)));
-        bytes.writeTo(socket.getOutputStream());
+        bytes.writeTo(stream.getOutputStream());
     }
 
     /** Returns the frames that the next read completes, which are none if nothing arrives within the timeout. */
@@ -72,7 +101,7 @@ final class ClientConnection implements AutoCloseable {
         socket.setSoTimeout(timeoutMillis);
         int count;
         try {
-            count = socket.getInputStream().read(buffer);
+            count = stream.getInputStream().read(buffer);
         } catch (SocketTimeoutException nothing) {
             return List.of();
         }

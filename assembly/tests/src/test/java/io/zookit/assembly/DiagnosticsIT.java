@@ -90,7 +90,8 @@ class DiagnosticsIT {
 
             assertFalse(overlapped.get(), "both clients believed that they held the lock");
             assertMatches(
-                    "user=[^\t]*super.*operation=closeSession\ttarget_session=" + id, run("cat $ZOO_LOG_DIR/*audit*"));
+                    "user=[^\t]*super.*operation=closeSession\ttarget_session=" + id,
+                    run("grep -rh operation=close $ZOO_LOG_DIR"));
         }
     }
 
@@ -151,7 +152,7 @@ class DiagnosticsIT {
             ZooKeeper held = holder.getZookeeperClient().getZooKeeper();
             browser.open("http://localhost:" + adminPort + "/console#/diagnostics");
             browser.awaitText("#health", "Healthy");
-            browser.until("document.querySelector('#diagnostics .callout.bad')");
+            browser.awaitText(".findings", "is for operators");
             browser.click("#login", "Log in");
             browser.type("super");
             browser.press("Tab");
@@ -163,7 +164,7 @@ class DiagnosticsIT {
             browser.click("#diagnostics button", "Slow requests");
             assertFits(browser, "Slowest recent log write", "slow");
             browser.click("#diagnostics button", "Lock owner");
-            browser.click("#diagnostics input", "");
+
             browser.type("/shop/job");
             browser.press("Enter");
             assertFits(browser, "holder", "owner");

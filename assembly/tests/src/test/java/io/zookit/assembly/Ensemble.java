@@ -27,6 +27,7 @@ final class Ensemble implements AutoCloseable {
     private final List<String> more = new ArrayList<>();
     private boolean digestMismatchesAllowed;
     private Timing timing = Timing.CHECK;
+    private Optional<ProductionSecurity> production = Optional.empty();
     private IntFunction<String> hosts = id -> "127.0.0.1";
 
     private Ensemble() {}
@@ -83,6 +84,16 @@ final class Ensemble implements AutoCloseable {
     Ensemble ofVersion(String version) {
         members.forEach(member -> member.apacheVersion(version));
         return this;
+    }
+
+    /** Configures the members like {@code conf/zoo_production.cfg}. */
+    void useProduction(ProductionSecurity security) {
+        production = Optional.of(security);
+        members.forEach(member -> member.useProduction(security));
+    }
+
+    Optional<ProductionSecurity> production() {
+        return production;
     }
 
     /** A member without a vote. */
@@ -266,7 +277,9 @@ final class Ensemble implements AutoCloseable {
 
     private Client client(String addresses) throws Exception {
         try {
-            return Client.connect(addresses, Ledger.SESSION_TIMEOUT_MILLIS);
+            return production.isPresent()
+                    ? production.get().connect(addresses, Ledger.SESSION_TIMEOUT_MILLIS)
+                    : Client.connect(addresses, Ledger.SESSION_TIMEOUT_MILLIS);
         } catch (AssertionError e) {
             throw new AssertionError("no connection to " + addresses + "\n" + text(), e);
         }

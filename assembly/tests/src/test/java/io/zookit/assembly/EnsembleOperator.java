@@ -2,6 +2,7 @@ package io.zookit.assembly;
 
 import io.zookit.client.ClientOptions;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -66,9 +67,11 @@ final class EnsembleOperator {
     private boolean send(String servers, Function<io.zookit.client.Client, CompletableFuture<?>> request)
             throws InterruptedException {
         ClientOptions options = ClientOptions.of(servers);
+        Map<String, String> properties = new HashMap<>(
+                ensemble.production().map(ProductionSecurity::properties).orElse(Map.of()));
         // Apache ZooKeeper ignores the flag. A drained member accepts no other sessions.
-        try (var client =
-                io.zookit.client.Client.connect(options.withProperties(Map.of(ClientOptions.ADMINISTRATIVE, "true")))) {
+        properties.put(ClientOptions.ADMINISTRATIVE, "true");
+        try (var client = io.zookit.client.Client.connect(options.withProperties(properties))) {
             client.authenticate("digest", CREDENTIALS.getBytes(StandardCharsets.UTF_8))
                     .get(RESPONSE_SECONDS, TimeUnit.SECONDS);
             request.apply(client).get(RESPONSE_SECONDS, TimeUnit.SECONDS);

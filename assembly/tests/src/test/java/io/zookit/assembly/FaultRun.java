@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
+import org.apache.zookeeper.ZooDefs.Ids;
 
 /** One run of the fault suite: the ensemble of a {@link FaultSchedule}, its {@link Workload}, and the availability checks for each step. */
 final class FaultRun implements AutoCloseable {
@@ -92,6 +94,10 @@ final class FaultRun implements AutoCloseable {
         if (schedule.has(Option.OBSERVER_MASTERS)) {
             ensemble.atSeparateAddresses().with("observerMasterPort=" + Server.freePort());
         }
+        if (schedule.has(Option.PRODUCTION)) {
+            ensemble.useProduction(new ProductionSecurity(
+                    directory.resolve("keys"), ensemble.members().size()));
+        }
         if (schedule.has(Option.LINKS)) {
             ensemble.linked();
         }
@@ -149,6 +155,9 @@ final class FaultRun implements AutoCloseable {
 
     /** Starts the workload, and waits until every member has completed a write. */
     void startClients() throws Exception {
+        if (schedule.has(Option.PRODUCTION)) {
+            Waiting.until(this::protectRoot, () -> "the root is protected");
+        }
         workload = Workload.start(ensemble, schedule.timing(), schedule.has(Option.LOCAL_SESSIONS), schedule.seed());
         dataFaults = new DataFaults(schedule, ensemble, workload, this::record);
         if (GatewayProcess.isRequested()) {
@@ -156,6 +165,16 @@ final class FaultRun implements AutoCloseable {
             workload.addGatewayClients(twins.get().gateway().port(), schedule.seed());
         }
         workload.awaitWrites(ensemble.members());
+    }
+
+    /** Returns false if an election has closed the connection. */
+    private boolean protectRoot() throws Exception {
+        try (Client client = ensemble.client()) {
+            client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
+            return true;
+        } catch (ConnectionLossException closed) {
+            return false;
+        }
     }
 
     /** Adds clients that use ZooKeeper's Java library and write as fast as they can. Each later step starts during a burst of their writes. */

@@ -6,14 +6,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs generated schedules of the fault suite: a few fixed seeds, and as many new ones as {@code zookit.faults.freshSeeds} specifies. */
+/** Runs generated schedules of the fault suite: a fixed mixed one, and {@code zookit.faults.freshSeeds} new ones. {@link ViaGatewayIT} runs another. */
 @Timeout(900)
 class FaultSeedsIT {
     static LongStream seeds() {
         long fresh = ThreadLocalRandom.current().nextLong(1_000_000_000);
         return LongStream.concat(
-                LongStream.of(10, 15),
-                LongStream.range(fresh, fresh + Integer.getInteger("zookit.faults.freshSeeds", 0)));
+                LongStream.of(15), LongStream.range(fresh, fresh + Integer.getInteger("zookit.faults.freshSeeds", 0)));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -2,9 +2,11 @@ package io.zookit.assembly;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.zookit.assembly.FaultSchedule.Option;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.TestInfo;
 
 /** Runs a schedule in a directory of its own, and reports a failure with what is needed to analyze and repeat it. See the module's README. */
@@ -50,7 +52,13 @@ final class FaultSuite {
     }
 
     static FaultSchedule schedule(long seed) {
-        return ScheduleGenerator.generate(seed, Distribution.other().isPresent(), Boolean.getBoolean(DAMAGE_PROPERTY));
+        boolean damage = Boolean.getBoolean(DAMAGE_PROPERTY);
+        FaultSchedule schedule =
+                ScheduleGenerator.generate(seed, Distribution.other().isPresent(), damage);
+        return damage || schedule.isMixed()
+                ? schedule
+                : schedule.with(Stream.concat(schedule.options().stream(), Stream.of(Option.PRODUCTION))
+                        .toArray(Option[]::new));
     }
 
     /** Returns the command line of {@code faults.sh} for the current distributions. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
  * A gateway for a {@link FaultRun}, and the check that it is no worse than a direct connection. Each step gets a gateway client for each load, and a
@@ -40,6 +42,7 @@ final class GatewayTwins implements AutoCloseable {
     private final Map<String, Integer> counts = new TreeMap<>();
     private final ScheduledExecutorService pacer = Executors.newSingleThreadScheduledExecutor();
     private final GatewayProcess gateway;
+    private final Optional<ProductionSecurity> production;
 
     GatewayTwins(Path directory, Ensemble ensemble, boolean slowLinks) {
         for (Member member : ensemble.members()) {
@@ -49,7 +52,16 @@ final class GatewayTwins implements AutoCloseable {
         }
         String servers =
                 ports.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        gateway = new GatewayProcess(directory, servers, List.of());
+        production = ensemble.production();
+        gateway = production.isEmpty()
+                ? new GatewayProcess(directory, servers, List.of())
+                : new GatewayProcess(
+                        directory,
+                        servers,
+                        production.get().properties().entrySet().stream()
+                                .map(each -> each.getKey() + "=" + each.getValue())
+                                .toList(),
+                        "--share-certificate");
         pacer.scheduleWithFixedDelay(
                 () -> twins().forEach(TwinApplication::sendBatch), 0, PACE_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -79,10 +91,11 @@ final class GatewayTwins implements AutoCloseable {
     /** Returns false if a member closed a connection meanwhile, as one may that is still recovering from the previous step. */
     private boolean addPair(TwinApplication.Load load) throws Exception {
         try {
-            TwinApplication relayed = connect(List.of(gateway.port()), load);
+            TwinApplication relayed = connect(List.of(gateway.port()), new ZKClientConfig(), load);
             List<Integer> order = new ArrayList<>(ports.values());
             Collections.rotate(order, -order.indexOf(ports.get(firstMember(relayed))));
-            TwinApplication direct = connect(order, load);
+            TwinApplication direct = connect(
+                    order, production.map(ProductionSecurity::apacheClient).orElseGet(ZKClientConfig::new), load);
             return firstMember(direct) == firstMember(relayed)
                     && !relayed.hasLostConnection()
                     && pairs.add(new Twins(relayed, direct));
@@ -95,8 +108,9 @@ final class GatewayTwins implements AutoCloseable {
         return (int) (client.sessionId() >>> SERVER_ID_SHIFT);
     }
 
-    private TwinApplication connect(List<Integer> addresses, TwinApplication.Load load) throws Exception {
-        TwinApplication client = new TwinApplication(addresses, load);
+    private TwinApplication connect(List<Integer> addresses, ZKClientConfig settings, TwinApplication.Load load)
+            throws Exception {
+        TwinApplication client = new TwinApplication(addresses, settings, load);
         clients.add(client);
         client.prepare();
         return client;

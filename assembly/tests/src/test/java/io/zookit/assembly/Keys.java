@@ -42,6 +42,15 @@ final class Keys {
         return named(name).buildIssuedBy(authority);
     }
 
+    /** Issues a certificate for the first loopback addresses. */
+    X509Bundle issueForLoopbacks(String name, int count) throws Exception {
+        CertificateBuilder builder = named(name);
+        for (int i = 2; i <= count; i++) {
+            builder.addSanIpAddress("127.0.0." + i);
+        }
+        return builder.buildIssuedBy(authority);
+    }
+
     /** For one address alone. */
     X509Bundle issueFor(String name, String address) throws Exception {
         return new CertificateBuilder()

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,7 @@ final class Member implements AutoCloseable {
     private List<String> options = List.of();
     private Distribution distribution;
     private Map<String, String> environment = Map.of();
+    private Optional<ProductionSecurity> production = Optional.empty();
     private boolean apacheLogs;
     private String apacheJars = "";
     private boolean paused;
@@ -79,7 +81,7 @@ final class Member implements AutoCloseable {
 
     /** Its configuration, as the last start or the server itself has written it. */
     Path configuration() {
-        return directory.resolve("zoo.cfg");
+        return directory.resolve(production.isPresent() ? "etc/zoo.cfg" : "zoo.cfg");
     }
 
     String connectString() {
@@ -111,6 +113,18 @@ final class Member implements AutoCloseable {
     /** Sets additional environment variables for the next process. */
     void environment(Map<String, String> variables) {
         environment = variables;
+    }
+
+    /** Gives the member only a TLS port, a separate log directory and a configuration that it cannot write. Call before its first start. */
+    void useProduction(ProductionSecurity security) {
+        production = Optional.of(security);
+    }
+
+    /** Opens a session on this member. */
+    Client connect() throws Exception {
+        return production.isPresent()
+                ? production.get().connect(connectString(), Client.SESSION_TIMEOUT_MILLIS)
+                : Client.connect(connectString());
     }
 
     /** Sets the distribution of the next Zookit process. */
@@ -145,16 +159,45 @@ final class Member implements AutoCloseable {
 
     /** Starts a process that is told to be another member; with no number at all if that is empty. */
     void startAs(String number, List<String> configuration) throws IOException {
-        List<String> lines = new ArrayList<>(List.of(
-                "dataDir=" + data(), "clientPortAddress=127.0.0.1", "clientPort=" + clientPort, "maxClientCnxns=0"));
+        String port = production.isPresent() ? "secureClientPort" : "clientPort";
+        List<String> lines = new ArrayList<>(
+                List.of("dataDir=" + data(), port + "Address=127.0.0.1", port + "=" + clientPort, "maxClientCnxns=0"));
         lines.addAll(configuration);
-        Files.createDirectories(data());
+        createDirectories();
         Files.deleteIfExists(data().resolve("myid"));
         if (!number.isEmpty()) {
             Files.writeString(data().resolve("myid"), number);
         }
+        if (production.isPresent()) {
+            lines.add("dataLogDir=" + log());
+            lines.addAll(production.get().lines());
+        }
         Files.write(configuration(), lines);
+        protectConfiguration(true);
         startAgain();
+    }
+
+    private Path log() {
+        return directory.resolve("log");
+    }
+
+    private void createDirectories() throws IOException {
+        Files.createDirectories(data());
+        if (production.isPresent()) {
+            for (Path each : List.of(
+                    data().resolve("version-2"),
+                    log().resolve("version-2"),
+                    configuration().getParent())) {
+                Files.createDirectories(each);
+            }
+        }
+    }
+
+    private void protectConfiguration(boolean readOnly) {
+        if (production.isPresent()) {
+            configuration().toFile().setWritable(!readOnly);
+            configuration().getParent().toFile().setWritable(!readOnly);
+        }
     }
 
     /** Starts a process with the files as they are: a server may have written to them. */
@@ -166,13 +209,18 @@ final class Member implements AutoCloseable {
         stopped = false;
     }
 
-    private Running ours(Path file) {
+    private Running ours(Path file) throws IOException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("ZOO_LOG_DIR", directory.resolve("logs").toString());
         variables.put(
                 "SERVER_JVMFLAGS", "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 " + String.join(" ", options));
-        return Running.start(
-                directory, variables, List.of(distribution.script().toString(), "start-foreground", file.toString()));
+        List<String> command = new ArrayList<>();
+        if (production.isPresent() && Files.getAttribute(directory, "unix:uid").equals(0)) {
+            // Like any other user, root then cannot write a read-only file.
+            command.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
+        }
+        command.addAll(List.of(distribution.script().toString(), "start-foreground", file.toString()));
+        return Running.start(directory, variables, command);
     }
 
     private Running apache(Path file) {
@@ -204,7 +252,12 @@ final class Member implements AutoCloseable {
     /** The answer to a four-letter word, empty when there is none. */
     String word(String word) {
         try {
-            return FourLetterClient.send("127.0.0.1", clientPort, word, null, ANSWER_MILLIS);
+            return FourLetterClient.send(
+                    "127.0.0.1",
+                    clientPort,
+                    word,
+                    production.map(ProductionSecurity::sockets).orElse(null),
+                    ANSWER_MILLIS);
         } catch (IOException notNow) {
             return "";
         }
@@ -250,12 +303,16 @@ final class Member implements AutoCloseable {
     /** Deletes the stored data, except for {@code myid}. */
     void wipeKeepingId() throws IOException {
         wipe();
-        Files.writeString(Files.createDirectories(data()).resolve("myid"), Integer.toString(id));
+        createDirectories();
+        Files.writeString(data().resolve("myid"), Integer.toString(id));
     }
 
     /** Takes away everything it has stored. */
     void wipe() throws IOException {
         Distribution.delete(data());
+        if (production.isPresent()) {
+            Distribution.delete(log());
+        }
     }
 
     /** Returns the directories to which repairs have moved its data. */
@@ -288,6 +345,7 @@ final class Member implements AutoCloseable {
 
     @Override
     public void close() {
+        protectConfiguration(false);
         if (running != null) {
             running.close();
         }

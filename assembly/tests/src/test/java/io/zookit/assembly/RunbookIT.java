@@ -89,6 +89,7 @@ class RunbookIT {
     private void maintenance() throws Exception {
         run(manual.command("maintenance", "drain zk1"), 1).expect(0, "is drained");
         run(manual.command("maintenance", "drain --undo"), 1).expect(0, "accepts clients again");
+        run(manual.command("maintenance", "server 2 becomes"), 1);
         run(manual.command("maintenance", "least lag"), 1);
         awaitStatus(0, "HEALTHY");
     }
@@ -105,6 +106,15 @@ class RunbookIT {
             assertEquals("newer", Client.text(client.zk().getData("/app", false, null)));
             client.zk().delete("/app/0", -1);
             run(manual.command("backup", "--overwrite"), 1);
+            assertNotNull(client.zk().exists("/app/0", false));
+            run(manual.command("backup", "for inspection"), 1);
+            assertNotNull(client.zk().exists("/old/app/0", false));
+            // The function stands in for the other host.
+            String ssh = "ssh() { shift; sh -c \"$*\"; }; set -o pipefail; ";
+            run(ssh + manual.command("backup", "| ssh"), 1);
+            client.zk().delete("/app/0", -1);
+            client.zk().delete("/app", -1);
+            run(manual.command("backup", "one subtree"), 1);
             assertNotNull(client.zk().exists("/app/0", false));
         }
     }

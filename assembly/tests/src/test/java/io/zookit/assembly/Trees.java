@@ -49,7 +49,7 @@ final class Trees {
         Waiting.until(
                 () -> {
                     long elections = elections(member);
-                    try (Client client = Client.connect(member.connectString())) {
+                    try (Client client = member.connect()) {
                         Znodes.authenticate(client.zk());
                         tree.putAll(read(client.zk()));
                         return true;

@@ -14,6 +14,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** One client of {@link GatewayTwins}, on ZooKeeper's Java library. */
 final class TwinApplication implements AutoCloseable {
@@ -45,9 +46,11 @@ final class TwinApplication implements AutoCloseable {
     private volatile long confirmedNanos = System.nanoTime();
 
     /** Starts to connect to the first port. The client tries the others in turn. */
-    TwinApplication(List<Integer> ports, Load load) throws IOException {
+    TwinApplication(List<Integer> ports, ZKClientConfig settings, Load load) throws IOException {
         this.load = load;
-        this.zk = new ZooKeeper("127.0.0.1", SESSION_TIMEOUT_MILLIS, this::event, false, new OrderedHosts(ports));
+        this.zk = new ZooKeeper(
+                "127.0.0.1", SESSION_TIMEOUT_MILLIS, this::event, false, new OrderedHosts(ports), settings);
+        zk.addAuthInfo("digest", Client.bytes(ProductionSecurity.CREDENTIALS));
     }
 
     private void event(WatchedEvent event) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
@@ -93,6 +94,10 @@ final class Workload implements AutoCloseable {
 
     List<Member> members() {
         return ensemble.members();
+    }
+
+    Optional<ProductionSecurity> production() {
+        return ensemble.production();
     }
 
     Timing timing() {

@@ -205,6 +205,7 @@ final class WorkloadClient {
                 role == Role.VISITOR);
         ConnectResponse response = connection.connect(
                 role == Role.RELAYED ? workload.gatewayPort() : member.clientPort(),
+                workload.production().filter(unused -> role != Role.RELAYED).map(ProductionSecurity::sockets),
                 request,
                 workload.timing().connectTimeoutMillis());
         if (response.getTimeOut() > 0) {
@@ -214,6 +215,9 @@ final class WorkloadClient {
             password = response.getPasswd();
             lastReceivedNanos = System.nanoTime();
             state = "session 0x%x connected to server %d at %s".formatted(session.id(), member.id(), LocalTime.now());
+            if (workload.production().isPresent()) {
+                connection.authenticate(ProductionSecurity.CREDENTIALS);
+            }
         }
         return response;
     }

@@ -98,7 +98,7 @@ final class Znodes implements AutoCloseable {
     /** Sends a control request, and returns the body of its response. */
     JuteReader control(int action, long argument, byte[] payload) {
         Response response = client.control(action, argument, payload);
-        if (response.code() == ErrorCode.NO_AUTH) {
+        if (response.code() == ErrorCode.NO_AUTH || response.code() == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) {
             throw new RefusedException(
                     RefusedException.FORBIDDEN,
                     "this view is for operators; log in as a superuser, or as a user who may write "

@@ -94,6 +94,7 @@ export class DiagnosticsView {
     this.input.value = '';
     this.findings.replaceChildren();
     this.show();
+    this.input.focus();
   }
 
   async show() {

@@ -236,8 +236,8 @@ public final class StoredHistory {
         if (!storage.snapshots().deleteAfter(0)) {
             throw new StorageException(
                     storage.location()
-                            + ": the storage plugin cannot delete snapshots. They hold only sessions; clear this server's data"
-                            + " directories and restart it",
+                            + ": the storage plugin cannot delete snapshots. They hold only sessions; run zkTool.sh resync"
+                            + " on this server and restart it",
                     null);
         }
     }

@@ -90,7 +90,7 @@ public final class UsageSamples {
 
     /** Counts a request for the ancestors of its path, except the root. A leaf is a subtree only at the top level. */
     private void addToSubtrees(String path, boolean hasChildren, int weight, long bytes) {
-        int end = 0;
+        int end = path.length() > 1 ? 0 : -1;
         for (int depth = 1; depth <= SUBTREE_DEPTH_MAX && end >= 0; depth++) {
             end = path.indexOf('/', end + 1);
             if (end >= 0 || hasChildren || depth == 1) {

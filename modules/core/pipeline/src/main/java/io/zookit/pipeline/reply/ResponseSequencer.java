@@ -408,7 +408,10 @@ public final class ResponseSequencer {
             statistics.countOperation(operation);
         }
         long bytes = connection.isClosed() ? 0 : statistics.lastResponseBytes();
-        usage.answered(connection, connection.peer(), request.body(), request.frameBytes() + bytes, nowNanos);
+        // An operator's queries do not count as load.
+        if (operation != OpCode.NOTIFICATION) {
+            usage.answered(connection, connection.peer(), request.body(), request.frameBytes() + bytes, nowNanos);
+        }
         connection.statistics().answered(operation, request.xid(), state.tree().lastZxid(), nowNanos, latencyNanos);
         done(connection, request);
     }
