@@ -23,8 +23,10 @@
         <!-- The number of znodes converted between storages; the soak profile uses more. -->
         <zookit.moving.znodes>5000</zookit.moving.znodes>
         <!-- How often ensemble members are killed or paused, and how often the network is partitioned. -->
-        <zookit.ensembleKills>20</zookit.ensembleKills>
+        <zookit.ensembleKills>8</zookit.ensembleKills>
         <zookit.partitions>5</zookit.partitions>
+        <zookit.killRounds>8</zookit.killRounds>
+        <zookit.growth.rounds>2</zookit.growth.rounds>
         <!-- The versions of Apache ZooKeeper with which the shadow and the migration are tested. -->
         <zookit.apacheVersions>3.9</zookit.apacheVersions>
         <!-- The number of random schedules that the fault suite runs besides its fixed ones. -->
@@ -270,6 +272,8 @@
                         <zookit.mode>offline=${settings.offline}</zookit.mode>
                         <zookit.ensembleKills>${zookit.ensembleKills}</zookit.ensembleKills>
                         <zookit.partitions>${zookit.partitions}</zookit.partitions>
+                        <zookit.killRounds>${zookit.killRounds}</zookit.killRounds>
+                        <zookit.growth.rounds>${zookit.growth.rounds}</zookit.growth.rounds>
                         <zookit.apacheVersions>${zookit.apacheVersions}</zookit.apacheVersions>
                         <zookit.faults.freshSeeds>${zookit.faults.freshSeeds}</zookit.faults.freshSeeds>
                         <!-- Long runs create child lists that exceed the default buffer limit of Apache's client. -->
@@ -360,6 +364,8 @@
                 <zookit.moving.znodes>200000</zookit.moving.znodes>
                 <zookit.ensembleKills>200</zookit.ensembleKills>
                 <zookit.partitions>50</zookit.partitions>
+                <zookit.killRounds>50</zookit.killRounds>
+                <zookit.growth.rounds>10</zookit.growth.rounds>
                 <zookit.apacheVersions>3.6.4,3.8.6,3.9</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
             </properties>

@@ -124,7 +124,8 @@ final class AvailabilityComparison {
 
     /** Returns the schedule of a seed with the timing of a comparison, in which each fault lasts equally long on both ensembles. */
     static FaultSchedule schedule(long seed) {
-        FaultSchedule schedule = FaultSuite.schedule(seed);
+        FaultSchedule schedule =
+                ScheduleGenerator.generate(seed, Distribution.other().isPresent(), false);
         List<FaultStep> steps = schedule.steps().stream()
                 .map(step -> new FaultStep(step.faults(), step.awaitsProgress() ? LONG_MILLIS : SHORT_MILLIS, false))
                 .toList();

@@ -86,6 +86,7 @@ class DiagnosticsIT {
                     run(manual.next("Stuck lock")));
             ensemble.shell("ZK_AUTH=digest:stuck:password zkTool.sh session close $SERVERS $SESSION")
                     .expect(3, "Permission denied");
+            run("grep -r operation=operatorRequest $ZOO_LOG_DIR").expect(0, "stuck");
             run(manual.next("Stuck lock")).expect(0, "/shop/lock/_c_", "Closed session " + id);
 
             assertFalse(overlapped.get(), "both clients believed that they held the lock");
@@ -138,9 +139,10 @@ class DiagnosticsIT {
 
         assertMatches(
                 "(\n[123] .* MiB .*){3}",
-                ensemble.shell(withoutVariables + "zkTool.sh status --timeout 20 $SERVERS " + options));
+                ensemble.shell(withoutVariables + "zkTool.sh " + options + " status --timeout 20 $SERVERS"));
         run(withoutVariables + "zkCli.sh -server $SERVERS " + options + " whoami")
                 .expect(0, "CN=operator");
+        run(withoutVariables + "zkTool.sh session list $SERVERS " + options).expect(0, "x509:CN=operator");
     }
 
     @Test

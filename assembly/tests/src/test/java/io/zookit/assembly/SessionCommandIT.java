@@ -51,10 +51,11 @@ class SessionCommandIT {
             try (Running close =
                     Running.start(directory, credentials(), List.of(script, "session", "close", address, id(client)))) {
                 close.awaitLine("no longer served");
-                client.await(KeeperState.Expired);
-                tool("owner", address, "/lock").expect(0, id(client), "closing");
+                client.await(KeeperState.Disconnected);
+                tool("owner", address + "/lock", "/").expect(0, id(client), "closing", "127.0.0.1");
 
-                tool("session", "close", "--now", address, id(client)).expect(0, "Ephemeral znodes deleted: 1");
+                tool("session", "close", "--now", address, id(client)).expect(0, "that it owned: 1");
+                client.await(KeeperState.Expired);
                 assertEquals(0, close.exitCode(), close::text);
             }
             tool("owner", address, "/lock").expect(1, "does not exist");
@@ -71,13 +72,12 @@ class SessionCommandIT {
             ensemble.awaitAll();
             ensemble.start(1);
             ensemble.awaitAll();
-            try (Client client = Client.connect(ensemble.member(1).connectString(), 60_000)) {
+            try (Client client = Client.connect(ensemble.member(1).connectString())) {
                 String servers = ensemble.connectString();
 
                 tool("session", "list", servers)
                         .expect(1, id(client) + "  unknown", "Server 1 is missing: it runs Apache ZooKeeper");
-                tool("session", "close", servers, id(client)).expect(1, "--now", "Nothing was changed");
-                tool("session", "close", "--now", servers, id(client)).expect(0);
+                tool("session", "close", servers, id(client)).expect(0, "its client notices nothing");
 
                 client.await(KeeperState.Expired);
             }

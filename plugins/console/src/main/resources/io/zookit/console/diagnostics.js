@@ -139,7 +139,8 @@ export class DiagnosticsView {
     ], 'Close session…', () => true, {cancel: 'Back'});
     const closed = chosen && await ask(`Close session ${id}?`, [
       element('p', {}, `Its client is disconnected now. Its ephemeral znodes are deleted within ${duration(session.timeout_millis)}, `
-        + 'when the client must have noticed.'),
+        + 'so that even an unreachable client has given up its locks by then.',
+      session.state === 'unknown' && ' A client of an Apache ZooKeeper member notices nothing until the session has ended.'),
       element('label', {class: 'choice'}, element('input', {type: 'checkbox', name: 'now'}), 'Delete them immediately; the client is dead'),
     ], 'Close session', form => post('close-session', form.has('now') ? {id, now: ''} : {id}), {danger: true, cancelable: false});
     if (closed) {

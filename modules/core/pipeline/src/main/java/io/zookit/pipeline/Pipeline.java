@@ -129,7 +129,8 @@ public final class Pipeline implements AutoCloseable {
                 new PipelineMetrics(
                         parts.clock(), recovered, clients.authenticate, clients.connectRate::dropProbability));
         clients.commandRunner.setFacts(facts);
-        clients.queries.handler(new QueryExecutor(facts, stages.attributes, stages.responses.slowRequests())::execute);
+        clients.queries.handler(
+                new QueryExecutor(facts, stages.attributes, stages.channel, stages.responses.slowRequests())::execute);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 ensemble == null ? callback -> callback.accept(null) : ensemble::facts;
         this.inspection = new Inspection(

@@ -1,5 +1,10 @@
 package io.zookit.simulator;
 
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.TxnCodec;
+import io.zookit.model.Txn;
+import io.zookit.model.Zxid;
+import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.wire.MemberQuery;
 import java.util.List;
@@ -18,9 +23,23 @@ final class SessionCloser {
         this.chance = world.chance.named("session closer");
     }
 
-    void start() {
+    private static boolean isPartOf(World world) {
         long seed = world.options.seed();
-        if (seed >= FIRST_SEED && seed < FIRST_SEED + SEEDS) {
+        return seed >= FIRST_SEED && seed < FIRST_SEED + SEEDS && !world.deployment.isMixed();
+    }
+
+    /** Checks that a global session whose client has learned of its expiry is closed (invariant I39). */
+    static void expiryReported(World world, long sessionId) {
+        if (isPartOf(world)
+                && world.checkers.history().txns().stream()
+                        .map(stored -> TxnCodec.read(JuteReader.of(stored.record()))).noneMatch(logged ->
+                                logged.header().sessionId() == sessionId && logged.txn() instanceof Txn.CloseSession)) {
+            throw new Violation("I39", "session " + Zxid.text(sessionId) + " is reported as expired, but still exists");
+        }
+    }
+
+    void start() {
+        if (isPartOf(world)) {
             world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::close);
         }
     }

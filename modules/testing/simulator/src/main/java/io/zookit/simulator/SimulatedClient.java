@@ -327,6 +327,9 @@ final class SimulatedClient {
     private void connected(Line current, ClientFrame.Connected connected) {
         world.trace(100 + number, "session", connected.sessionId(), session.id());
         if (connected.sessionId() == 0) {
+            if (session.isGlobal()) {
+                SessionCloser.expiryReported(world, session.id());
+            }
             hangUp();
             endSession();
             return;

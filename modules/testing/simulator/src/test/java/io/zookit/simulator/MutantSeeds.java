@@ -93,7 +93,7 @@ public final class MutantSeeds {
     }
 
     private static long firstSeed(Mutant mutant) {
-        if (mutant == Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE) {
+        if (mutant == Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE || mutant == Mutant.EXPIRY_REPORTED_BEFORE_THE_CLOSE) {
             return SessionCloser.FIRST_SEED;
         }
         if (AvailabilityMistakes.has(mutant) || mutant == Mutant.SYNC_WITHOUT_A_QUORUM) {

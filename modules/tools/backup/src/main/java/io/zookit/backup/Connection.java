@@ -48,7 +48,8 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
      */
     public static Connection of(String servers, List<String> credentials, Map<String, String> properties) {
         String inherited = properties.get(AUTH_VARIABLE);
-        List<String> given = credentials.isEmpty() && inherited != null ? List.of(inherited) : credentials;
+        List<String> given =
+                credentials.isEmpty() && inherited != null && !inherited.isEmpty() ? List.of(inherited) : credentials;
         return new Connection(servers, given.stream().map(Credentials::parse).toList(), properties);
     }
 
@@ -106,7 +107,7 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
     }
 
     /** Prepends the chroot to a path. */
-    String toServer(String path) {
+    public String toServer(String path) {
         String chroot = chrootOf(servers);
         if (chroot.isEmpty()) {
             return path;

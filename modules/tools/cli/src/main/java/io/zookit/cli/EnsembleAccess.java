@@ -80,13 +80,23 @@ final class EnsembleAccess {
         return servers;
     }
 
-    /** Returns the response to {@code srvr}, or an empty string. The line ends make an HTTP port respond at once too. */
-    String srvr(Endpoint server) {
+    /** Returns the response to {@code srvr}. The line ends make an HTTP port respond at once too. */
+    String srvr(Endpoint server) throws ProbeException {
+        return network.request(server, "srvr\r\n\r\n");
+    }
+
+    /** Returns whether a Zookit server serves clients at an address. */
+    boolean runsZookit(Endpoint server) {
         try {
-            return network.request(server, "srvr\r\n\r\n");
+            return srvr(server).contains("zookit");
         } catch (ProbeException silent) {
-            return "";
+            return false;
         }
+    }
+
+    /** Prepends the chroot of the given addresses to a path. */
+    String withChroot(String path) {
+        return connection.toServer(path);
     }
 
     EnsembleStatus status() throws InterruptedException {
@@ -193,7 +203,7 @@ final class EnsembleAccess {
     /** Returns the figures that a server shows only to operators, or {@code null} if the user is none or the server has no queries. */
     private @Nullable MemberStatus details(Endpoint server, Client client) throws InterruptedException {
         try {
-            return srvr(server).contains("zookit")
+            return runsZookit(server)
                     ? StatusQuery.complete(new QuerySession(client)).orElse(null)
                     : null;
         } catch (ToolException | QueryException refused) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 
@@ -92,6 +93,9 @@ public final class Main {
             paramLabel = "DIR",
             description = "The plugins directory, with one subdirectory per plugin.")
     private @Nullable Path plugins;
+
+    @Mixin
+    private TlsOptions tls = new TlsOptions();
 
     private final Map<String, String> properties;
     private final PluginSource own;
@@ -189,9 +193,9 @@ public final class Main {
         return System.in;
     }
 
-    /** Returns the system properties. */
+    /** Returns the system properties, and those of the TLS options before the command. */
     Map<String, String> properties() {
-        return properties;
+        return tls.properties(properties);
     }
 
     /** Returns the plugin source, determined the same way as in the server. */

@@ -33,8 +33,9 @@ final class OwnerCommand extends QueryCommand {
         if (problem != null) {
             throw invalid(Escapes.unprintable(problem));
         }
-        try (QuerySession session = QuerySession.open(access(arguments))) {
-            return print(new SessionQueries(session).owner(path), QueryText::owner);
+        EnsembleAccess ensemble = access(arguments);
+        try (QuerySession session = QuerySession.open(ensemble)) {
+            return print(new SessionQueries(session).owner(ensemble.withChroot(path)), QueryText::owner);
         }
     }
 }

@@ -4,13 +4,12 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 import io.zookit.status.EnsembleStatus;
-import io.zookit.status.MemberState;
-import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.query.ControlChannel;
+import io.zookit.wire.ControlRequest;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.JuteReader;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 
 /** An administrative session that carries queries. Its requests throw a {@link ToolException} if they fail. */
 final class QuerySession implements ControlChannel, AutoCloseable {
@@ -20,25 +19,54 @@ final class QuerySession implements ControlChannel, AutoCloseable {
         this.client = client;
     }
 
-    /** Opens a session with one of the given servers that runs Zookit. */
+    /** Opens a session with a member that supports queries. Prefers the given addresses. */
     static QuerySession open(EnsembleAccess ensemble) throws InterruptedException {
-        List<Endpoint> given = ensemble.servers();
-        for (Endpoint server : given) {
-            if (ensemble.srvr(server).contains("zookit")) {
-                return new QuerySession(ensemble.connect(List.of(server)));
-            }
+        Optional<QuerySession> given = openFirst(ensemble, ensemble.servers());
+        if (given.isPresent()) {
+            return given.get();
         }
         EnsembleStatus status = ensemble.status();
         List<Endpoint> discovered = status.members().stream()
-                .filter(member -> member.state() == MemberState.SERVING
-                        && String.valueOf(member.report().text(Field.VERSION)).contains("zookit"))
                 .map(EnsembleStatus.Member::address)
-                .filter(Objects::nonNull)
+                .filter(address -> address != null && !ensemble.servers().contains(address))
                 .toList();
-        if (discovered.isEmpty()) {
-            throw new ToolException("No Zookit member serves clients. " + EnsembleCommand.describe(status));
+        return openFirst(ensemble, discovered)
+                .orElseThrow(() -> new ToolException(
+                        "Found no serving member that supports this command. " + EnsembleCommand.describe(status)));
+    }
+
+    private static Optional<QuerySession> openFirst(EnsembleAccess ensemble, List<Endpoint> servers)
+            throws InterruptedException {
+        for (Endpoint server : servers) {
+            if (!ensemble.runsZookit(server)) {
+                continue;
+            }
+            Client client = ensemble.connect(List.of(server));
+            try {
+                // A request for an unknown result has no effect.
+                Client.await(client.control(ControlRequest.QUERY_RESULT, 0, new byte[0]));
+                return Optional.of(new QuerySession(client));
+            } catch (ClientException failure) {
+                if (failure.code() == ErrorCode.NO_AUTH) {
+                    // The first query reports this, and is audited.
+                    return Optional.of(new QuerySession(client));
+                }
+                client.close();
+                if (failure.code() != ErrorCode.UNIMPLEMENTED) {
+                    throw new ToolException(explain(ensemble, server, failure));
+                }
+            }
         }
-        return new QuerySession(ensemble.connect(discovered));
+        return Optional.empty();
+    }
+
+    private static String explain(EnsembleAccess ensemble, Endpoint server, ClientException failure)
+            throws InterruptedException {
+        Optional<String> known = EnsembleAccess.explain(failure.code());
+        return known.isPresent()
+                ? known.get()
+                : "Cannot open a session with " + server + ", which takes a write. "
+                        + EnsembleCommand.describe(ensemble.status());
     }
 
     @Override
@@ -47,9 +75,7 @@ final class QuerySession implements ControlChannel, AutoCloseable {
             return JuteReader.of(Client.await(client.control(action, argument, payload)));
         } catch (ClientException failure) {
             throw new ToolException(
-                    failure.code() == ErrorCode.UNIMPLEMENTED
-                            ? "The server runs an earlier build, which does not support this command."
-                            : EnsembleAccess.explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+                    EnsembleAccess.explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
         }
     }
 

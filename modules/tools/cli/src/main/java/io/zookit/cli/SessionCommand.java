@@ -79,7 +79,7 @@ final class SessionCommand {
             name = "close",
             description = {
                 "Close a session, and thereby release its locks.",
-                "The members stop serving it at once. Its ephemeral znodes are deleted within its timeout, when its client must have noticed."
+                "The members stop serving it at once. Its ephemeral znodes are deleted after its timeout, so that even an unreachable client has given up its locks by then."
             })
     static final class Close extends OneSession {
         private static final long POLL_MILLIS = 250;
@@ -105,9 +105,14 @@ final class SessionCommand {
                 target = new SessionQueries(session).show(ids);
             }
             String id = target.text("session");
+            if (target.text("state").equals("unknown") && !now) {
+                inform(
+                        "Warning: no member reports the connection of session " + id
+                                + ". If it is connected to an Apache ZooKeeper member, its client notices nothing until the session has ended.");
+            }
             deadlineNanos = System.nanoTime()
                     + TimeUnit.MILLISECONDS.toNanos(2 * (long) target.number("timeout_millis") + MARGIN_MILLIS);
-            String obstacle = "The leader has not completed the request; it may run an earlier build.";
+            String obstacle = "The leader has not completed the request.";
             while (continues()) {
                 try (QuerySession session = QuerySession.open(ensemble)) {
                     close(new SessionQueries(session), target);
@@ -127,8 +132,8 @@ final class SessionCommand {
                     .put("ephemerals", target.map().get("ephemerals"));
             return print(
                     result,
-                    unused -> List.of(
-                            "Closed session " + id + ". Ephemeral znodes deleted: " + target.text("ephemerals") + "."));
+                    unused -> List.of("Closed session " + id + ". Ephemeral znodes that it owned: "
+                            + target.text("ephemerals") + "."));
         }
 
         private boolean continues() {

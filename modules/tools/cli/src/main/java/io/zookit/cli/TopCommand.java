@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.client.SecureSockets;
+import io.zookit.status.ProbeException;
 import io.zookit.status.query.LoadQueries;
 import io.zookit.wire.JsonReader;
 import java.io.IOException;
@@ -59,6 +60,9 @@ final class TopCommand extends QueryCommand {
             description = "The URL path of the admin commands (admin.commandURL).")
     private String commands = "/commands";
 
+    private String clientPortProblem = "no valid response; it may require TLS (--cert, --key, --cacert)";
+    private int rounds;
+
     @Override
     public Integer call() throws InterruptedException {
         if (count < 1 || count > COUNT_MAX || seconds < 0) {
@@ -67,20 +71,34 @@ final class TopCommand extends QueryCommand {
         if (!isClientAddress()) {
             return repeat(this::printAdminPort);
         }
-        try (QuerySession session = QuerySession.open(access(server))) {
-            return repeat(() -> print(
-                    new LoadQueries(session).top(count),
-                    result -> List.of(text(result.map()).stripTrailing())));
+        EnsembleAccess ensemble = access(server);
+        while (true) {
+            int roundsBefore = rounds;
+            try (QuerySession session = QuerySession.open(ensemble)) {
+                return repeat(() -> print(
+                        new LoadQueries(session).top(count),
+                        result -> List.of(text(result.map()).stripTrailing())));
+            } catch (ToolException lost) {
+                if (rounds == roundsBefore) {
+                    throw lost;
+                }
+                inform(lost.getMessage() + " Connecting again.");
+            }
         }
     }
 
     private boolean isClientAddress() {
-        if (server.contains("/")) {
+        if (server.startsWith(SECURE)) {
             return false;
         }
         EnsembleAccess ensemble = access(server);
-        return ensemble.servers().size() > 1
-                || ensemble.srvr(ensemble.servers().get(0)).matches("(?s)(Zookeeper version|This ZooKeeper).*");
+        try {
+            return ensemble.servers().size() > 1
+                    || ensemble.srvr(ensemble.servers().get(0)).matches("(?s)(Zookeeper version|This ZooKeeper).*");
+        } catch (ProbeException failure) {
+            clientPortProblem = String.valueOf(failure.getMessage());
+            return false;
+        }
     }
 
     /** Prints the rankings once, and returns the exit code. */
@@ -91,6 +109,7 @@ final class TopCommand extends QueryCommand {
     private int repeat(Round round) throws InterruptedException {
         while (true) {
             int exitCode = round.print();
+            rounds++;
             // checkError flushes, and detects that the reader of a pipe has exited.
             if (out().checkError() || seconds == 0) {
                 return exitCode;
@@ -140,8 +159,11 @@ final class TopCommand extends QueryCommand {
                 return body == null ? "" : new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
             }
         } catch (IOException silent) {
-            throw new ToolException(page + " does not respond (" + reason(silent)
-                    + "), and no client port was found at that address. The admin commands use a separate port (admin.serverPort, default 8080), which is reachable only"
+            String asClientPort = server.startsWith(SECURE)
+                    ? ""
+                    : "As a client address, " + server + " failed: " + clientPortProblem + "." + System.lineSeparator();
+            throw new ToolException(asClientPort + page + " does not respond (" + reason(silent)
+                    + "). The admin commands use a separate port (admin.serverPort, default 8080), which is reachable only"
                     + " from the server's machine unless admin.serverAddress is set. "
                     + (server.startsWith(SECURE)
                             ? "TLS requires admin.portUnification or admin.forceHttps."

@@ -94,7 +94,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
             out.println(group.deletions() + " more deletions of " + group.znodes() + " znodes below "
                     + HistoryText.printable(group.parent()) + " (--ungrouped lists them)");
         }
-        out.println(found.total() + " deletions. " + query(History::range));
+        out.println(found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + query(History::range));
         if (found.omitted() > 0) {
             out.println("note: The list is truncated, and lacks " + found.omitted()
                     + " deletions. Specify a deeper PATH, or use --before.");

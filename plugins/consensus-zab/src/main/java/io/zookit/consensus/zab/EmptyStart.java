@@ -53,8 +53,8 @@ final class EmptyStart implements MissingData {
     @Override
     public void isElsewhere(String reason) {
         LOG.error(
-                "Conflicting data in the ensemble: {}. Waiting for a leader that has this server's data. To keep this server's data, stop the members that lack the data, clear their data"
-                        + " directories and start them while this server is running. To keep the data of the other"
+                "Conflicting data in the ensemble: {}. Waiting for a leader that has this server's data. To keep this server's data, stop the"
+                        + " members that lack the data, and start them as described under \"Quorum lost\" in docs/runbook.md. To keep the data of the other"
                         + " members instead, stop this server, set {} aside with zkTool.sh resync, and restart this server",
                 reason,
                 directory);

@@ -7,11 +7,13 @@ import io.zookit.monitoring.usage.Usage.Share;
 import io.zookit.monitoring.usage.UsageSamples;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.metrics.CommandAnswer;
+import io.zookit.status.query.Subtrees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +28,15 @@ public final class TopCommand {
     private TopCommand() {}
 
     static CommandAnswer top(CommandContext context) {
-        return top(context.facts(), context.parameters().getOrDefault("count", Integer.toString(COUNT)));
+        return top(context.facts(), context.parameters().getOrDefault("count", Integer.toString(COUNT)), false);
     }
 
-    /** Returns the complete response. Call on the state thread. */
+    /** Returns a complete response that can be added to other members' responses. Call on the state thread. */
     public static CommandAnswer rankings(ServerFacts facts, long count) {
-        return ChunkedResult.completed(top(facts, Long.toString(count)), BooleanSupplier::getAsBoolean);
+        return ChunkedResult.completed(top(facts, Long.toString(count), true), BooleanSupplier::getAsBoolean);
     }
 
-    private static CommandAnswer top(ServerFacts facts, String wanted) {
+    private static CommandAnswer top(ServerFacts facts, String wanted, boolean allSubtrees) {
         if (!wanted.matches("[1-9][0-9]?|" + COUNT_MAX)) {
             return CommandAnswer.failed("count must be a number from 1 to " + COUNT_MAX);
         }
@@ -54,8 +56,17 @@ public final class TopCommand {
         fields.put("users_by_requests_per_second", shares(usage.requests(By.USER, count, nowNanos)))
                 .put("users_by_bytes_per_second", shares(usage.bytes(By.USER, count, nowNanos)))
                 .put("users_by_watches", watches(facts, count, ConnectionWatchCount::users));
-        fields.put("subtrees_by_requests_per_second", shares(usage.subtrees(false, count, nowNanos)))
-                .put("subtrees_by_bytes_per_second", shares(usage.subtrees(true, count, nowNanos)))
+        UnaryOperator<List<Share>> selected = all -> allSubtrees
+                ? all
+                : Subtrees.mostSpecific(all, Share::name, Share::perSecond).stream()
+                        .limit(count)
+                        .toList();
+        fields.put(
+                        "subtrees_by_requests_per_second",
+                        shares(selected.apply(usage.requests(By.SUBTREE, COUNT_MAX, nowNanos))))
+                .put(
+                        "subtrees_by_bytes_per_second",
+                        shares(selected.apply(usage.bytes(By.SUBTREE, COUNT_MAX, nowNanos))))
                 .put("sessions_by_requests_per_second", shares(usage.requests(By.SESSION, count, nowNanos)))
                 .put("sessions_by_bytes_per_second", shares(usage.bytes(By.SESSION, count, nowNanos)));
         return fields.answer();

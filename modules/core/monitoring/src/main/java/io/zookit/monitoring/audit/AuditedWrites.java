@@ -63,7 +63,7 @@ public final class AuditedWrites {
         if (name == null || (request == null && operation != OpCode.MULTI)) {
             return;
         }
-        Client client = new Client(AuditLog.session(caller.sessionId()), users(caller.identities()), address(peer));
+        Client client = client(caller, peer);
         if (operation == OpCode.MULTI) {
             multi(client, request, outcome);
             return;
@@ -76,14 +76,25 @@ public final class AuditedWrites {
     }
 
     /** Audits an operator's request to close another session. */
-    public void sessionCloseRequested(Caller caller, PeerFacts peer, long sessionId, boolean now, boolean authorized) {
+    public void sessionCloseRequested(Caller caller, PeerFacts peer, long sessionId, boolean now) {
         if (log.isOn()) {
-            Client client = new Client(AuditLog.session(caller.sessionId()), users(caller.identities()), address(peer));
+            Client client = client(caller, peer);
             log.write(
                     event(client, now ? "closeSessionNow" : "closeSession")
                             .with("target_session", AuditLog.session(sessionId)),
-                    authorized ? Result.INVOKED : Result.FAILURE);
+                    Result.INVOKED);
         }
+    }
+
+    /** Audits a query or a session close of a client that is not an operator. */
+    public void queryDenied(Caller caller, PeerFacts peer) {
+        if (log.isOn()) {
+            log.write(event(client(caller, peer), "operatorRequest"), Result.FAILURE);
+        }
+    }
+
+    private Client client(Caller caller, PeerFacts peer) {
+        return new Client(AuditLog.session(caller.sessionId()), users(caller.identities()), address(peer));
     }
 
     /** The fields that identify the requesting client in an audit line. */

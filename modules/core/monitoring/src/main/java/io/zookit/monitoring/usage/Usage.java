@@ -26,7 +26,6 @@ public final class Usage {
 
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int KEYS = 256;
-    private static final double DOMINANT_SHARE = 0.9;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private Period now;
@@ -102,17 +101,6 @@ public final class Usage {
     /** Returns the entries with the highest request rates, highest first. */
     public List<Share> requests(By by, int count, long nowNanos) {
         return shares(before.requests(by), now.requests(by), count, nowNanos);
-    }
-
-    /** Returns the busiest subtrees. A subtree is omitted if one below it has nearly all of its load, because that one says more. */
-    public List<Share> subtrees(boolean byBytes, int count, long nowNanos) {
-        List<Share> all = byBytes ? bytes(By.SUBTREE, KEYS, nowNanos) : requests(By.SUBTREE, KEYS, nowNanos);
-        return all.stream()
-                .filter(outer -> all.stream()
-                        .noneMatch(inner -> inner.perSecond() >= DOMINANT_SHARE * outer.perSecond()
-                                && inner.name().startsWith(outer.name() + "/")))
-                .limit(count)
-                .toList();
     }
 
     /** Returns the entries with the highest byte rates, highest first. */

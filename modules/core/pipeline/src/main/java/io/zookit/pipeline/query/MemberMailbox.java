@@ -31,7 +31,7 @@ public final class MemberMailbox implements TimedTask {
     /** How long the leader keeps a message. */
     static final int EXPIRY_MILLIS = 3_000;
 
-    private static final int TYPE = 2004;
+    static final int TYPE = 2004;
     private static final String ATTRIBUTE = "mailbox.count";
     private static final int MESSAGES_MAX = 64;
     private static final int BYTES_MAX = 2 << 20;

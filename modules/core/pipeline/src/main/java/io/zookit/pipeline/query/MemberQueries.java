@@ -80,7 +80,7 @@ public final class MemberQueries implements QueryControl, TimedTask {
         if (unfetched.size() >= QUERIES_MAX) {
             return OptionalLong.empty();
         }
-        audit(query, caller, true);
+        auditClose(query, caller);
         long id = nextId++;
         unfetched.put(id, new Pending(submit(target, query), clock.monotonicMillis()));
         return OptionalLong.of(id);
@@ -88,24 +88,21 @@ public final class MemberQueries implements QueryControl, TimedTask {
 
     @Override
     public void denied(MemberQuery query, Caller caller) {
-        audit(query, caller, false);
+        // The status command tries its query for every user.
+        if (query.kind() != MemberQuery.Kind.STATUS && caller instanceof ClientConnection connection) {
+            audit.queryDenied(caller, connection.peer());
+        }
     }
 
-    private void audit(MemberQuery query, Caller caller, boolean authorized) {
+    private void auditClose(MemberQuery query, Caller caller) {
         if (query.closesSession() && caller instanceof ClientConnection connection) {
             audit.sessionCloseRequested(
-                    caller,
-                    connection.peer(),
-                    query.argument(),
-                    query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW,
-                    authorized);
-            if (authorized) {
-                LOG.info(
-                        "Close of session {} requested by session {} from {}",
-                        Zxid.text(query.argument()),
-                        Zxid.text(caller.sessionId()),
-                        connection.peer().remoteAddress());
-            }
+                    caller, connection.peer(), query.argument(), query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW);
+            LOG.info(
+                    "Close of session {} requested by session {} from {}",
+                    Zxid.text(query.argument()),
+                    Zxid.text(caller.sessionId()),
+                    connection.peer().remoteAddress());
         }
     }
 

@@ -7,6 +7,7 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.inspection.PipelineFacts;
+import io.zookit.pipeline.state.MemberChannel;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.MemberReport;
@@ -29,11 +30,13 @@ public final class QueryExecutor {
     private final PipelineFacts facts;
     private final ServerContext server;
     private final MemberAttributes attributes;
+    private final MemberChannel channel;
     private final SlowRequests slow;
     private final SessionReports sessions;
     private final long serverId;
 
-    public QueryExecutor(PipelineFacts facts, MemberAttributes attributes, SlowRequests slow) {
+    public QueryExecutor(PipelineFacts facts, MemberAttributes attributes, MemberChannel channel, SlowRequests slow) {
+        this.channel = channel;
         this.facts = facts;
         this.server = facts.server();
         this.attributes = attributes;
@@ -71,14 +74,14 @@ public final class QueryExecutor {
                         "id",
                         member.id(),
                         "leads",
-                        server.role().serves() && StatusAttributes.leads(member, server.role()),
-                        // An Apache ZooKeeper member serves a session without a lease. A disconnected observer may have
-                        // an observer master.
-                        "without_leases",
-                        member.attributes().isEmpty() && (member.connected() || !member.voter())));
+                        server.role().serves() && StatusAttributes.leads(member, server.role())));
             }
         }
-        return Map.of("members", members);
+        return Map.of(
+                "members",
+                members,
+                "incapable_leader",
+                server.role().forwards() && !channel.leaderAccepts(MemberMailbox.TYPE));
     }
 
     private Map<String, ?> top(long count) {

@@ -28,6 +28,13 @@ final class SessionReports {
     /** Listing a connection's watches copies all of them. */
     private static final int LISTED_WATCHES_MAX = 100_000;
 
+    private static final int FORMER_CLIENTS_MAX = 1_000;
+
+    private record Client(String user, String address) {}
+
+    /** The latest clients that have disconnected while they owned ephemeral znodes, by session id. */
+    private final Map<Long, Client> formerClients = new LinkedHashMap<>();
+
     private final ServerContext server;
     private final ReplicaState state;
     private final SessionLifecycle lifecycle;
@@ -40,6 +47,20 @@ final class SessionReports {
         this.lifecycle = lifecycle;
         this.usage = usage;
         this.serverId = serverId;
+        lifecycle.onDisconnect(this::disconnected);
+    }
+
+    private void disconnected(ClientConnection connection) {
+        if (!state.tree().ephemerals(connection.sessionId()).isEmpty()) {
+            formerClients.put(connection.sessionId(), client(connection));
+            if (formerClients.size() > FORMER_CLIENTS_MAX) {
+                formerClients.remove(formerClients.keySet().iterator().next());
+            }
+        }
+    }
+
+    private Client client(ClientConnection connection) {
+        return new Client(usage.userNames(connection), address(connection.peer()));
     }
 
     /** Returns sessions with ids above the given one. The field {@code next} continues an incomplete list. */
@@ -55,7 +76,7 @@ final class SessionReports {
                 return Map.of("sessions", rows);
             }
             lastId = session.id();
-            if (all || isHere(session) || lifecycle.isRevoked(lastId)) {
+            if (all || isHere(session) || lifecycle.isRevoked(lastId) || formerClients.containsKey(lastId)) {
                 rows.add(row(session));
             }
         }
@@ -91,8 +112,9 @@ final class SessionReports {
         row.put("session", Zxid.text(session.id()));
         row.put("state", lifecycle.isRevoked(session.id()) ? "closing" : connection == null ? null : "connected");
         row.put("member", isHere(session) ? serverId : null);
-        row.put("user", connection == null ? null : usage.userNames(connection));
-        row.put("address", connection == null ? null : address(connection.peer()));
+        Client client = connection == null ? formerClients.get(session.id()) : client(connection);
+        row.put("user", client == null ? null : client.user());
+        row.put("address", client == null ? null : client.address());
         row.put("local", session.isLocal());
         row.put(
                 "age_millis",

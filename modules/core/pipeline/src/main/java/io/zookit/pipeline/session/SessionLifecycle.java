@@ -26,6 +26,7 @@ import io.zookit.wire.RelayConnect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +54,7 @@ public final class SessionLifecycle {
     private final RelayHeartbeats relays;
     private final RelayMoves moves;
     private int moveCounter;
+    private Consumer<ClientConnection> disconnectListener = connection -> {};
 
     public SessionLifecycle(
             ServerContext server,
@@ -121,7 +123,9 @@ public final class SessionLifecycle {
         Resumption.Action action = resumption.actionOn(
                 new Resumption.Server(isShadow(), role.readsOnly(), logsMoves, role.forwards(), opensLocal()));
         Connect connect = new Connect(connection, timeoutMillis, 0);
-        switch (action == Resumption.Action.ATTACH && owners.isRevoked(sessionId) ? Resumption.Action.REFUSE : action) {
+        switch (action == Resumption.Action.ATTACH && owners.isRevoked(sessionId)
+                ? Resumption.Action.AWAIT_CLOSE
+                : action) {
             case CLOSE -> replies.close(connection);
             case REFUSE -> connects.refuse(connection, sessionId);
             case CONDITIONAL_MOVE -> requestConditionalMove(request, connection, timeoutMillis);
@@ -233,7 +237,13 @@ public final class SessionLifecycle {
             }
             forwarder.disconnected(connection);
             relays.remove(connection);
+            disconnectListener.accept(connection);
         }
+    }
+
+    /** Sets the listener for each closed connection that had a session. */
+    public void onDisconnect(Consumer<ClientConnection> listener) {
+        disconnectListener = listener;
     }
 
     // ---- requests of operators
@@ -255,6 +265,8 @@ public final class SessionLifecycle {
             return false;
         } else if (now) {
             tracker.expireNow(session.id());
+        } else {
+            tracker.expireAfterLease(session);
         }
         return true;
     }
@@ -367,8 +379,14 @@ public final class SessionLifecycle {
         if (connection != null && connection != requester) {
             replies.close(connection);
         }
+        refuseWaiting(Awaited.CLOSE, sessionId);
+        // The leader has ignored these moves if the session was revoked.
+        refuseWaiting(Awaited.MOVE, sessionId);
+    }
+
+    private void refuseWaiting(Awaited awaited, long sessionId) {
         Connect late;
-        while ((late = connects.poll(Awaited.CLOSE, sessionId)) != null) {
+        while ((late = connects.poll(awaited, sessionId)) != null) {
             if (!late.connection().isClosed()) {
                 connects.refuse(late.connection(), sessionId);
             }

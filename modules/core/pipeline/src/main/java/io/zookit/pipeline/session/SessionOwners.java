@@ -2,6 +2,7 @@ package io.zookit.pipeline.session;
 
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.operation.CloseSessionOperation;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ReplyStage;
@@ -238,6 +239,11 @@ public final class SessionOwners {
     /** Proposes the move of a session, or its refusal. The caller has checked that a credit is available. */
     public void move(long link, long sessionId, int timeoutMillis, int token) {
         revalidations += link == HERE ? 0 : 1;
+        if (awaitsExpiry(sessionId)) {
+            // A client that heard of the expiry now would find its old znodes with a new session. Its member responds
+            // after the close.
+            return;
+        }
         if (transfer(link, sessionId, timeoutMillis, MoveRecords.isConditional(token))) {
             proposeMove(sessionId, timeoutMillis, token);
         } else {
@@ -296,6 +302,11 @@ public final class SessionOwners {
 
     /** Moves a session by ZooKeeper's REVALIDATE exchange. The response waits for all earlier proposals. */
     public void revalidate(long learner, long sessionId, int timeoutMillis) {
+        if (awaitsExpiry(sessionId)) {
+            // This response cannot wait, because all later ones would. The client has noticed the disconnect.
+            Objects.requireNonNull(find(sessionId)).on(SessionEvent.EXPIRED);
+            propose.propose(propose.nextHeader(sessionId, 0), CloseSessionOperation.end(state.pending(), sessionId));
+        }
         boolean accepted = transfer(learner, sessionId, timeoutMillis, false);
         if (accepted && role.fencesSessions()) {
             proposeMove(sessionId, timeoutMillis, MoveRecords.NO_TOKEN);
@@ -326,8 +337,8 @@ public final class SessionOwners {
     }
 
     /**
-     * Stops serving a session, by moving it to no server. Every member then closes its connection, and this leader refuses its writes,
-     * reconnects and lease renewals. Its timeout keeps running, so it expires after the last lease that it was granted. The next leader does not
+     * Stops serving a session, by moving it to no server. Every member then closes its connection, and this leader refuses its writes
+     * and lease renewals, and ignores its moves. Its timeout keeps running, so it expires after the last lease that it was granted. The next leader does not
      * know of the revocation.
      *
      * @return false if this server does not lead, does not know the session, or has no proposal credit
@@ -348,6 +359,11 @@ public final class SessionOwners {
             }
         }
         return true;
+    }
+
+    private boolean awaitsExpiry(long sessionId) {
+        Session<ClientConnection> revoked = isRevoked(sessionId) ? find(sessionId) : null;
+        return revoked != null && !revoked.isClosing();
     }
 
     boolean isRevoked(long sessionId) {

@@ -17,7 +17,9 @@ import io.zookit.session.SessionEvent;
 import io.zookit.spi.session.SessionExpiry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,11 @@ public final class SessionTracker implements TimedTask {
 
     /** The global sessions that have timed out, and wait for a proposal credit. */
     private final ArrayDeque<Long> expired = new ArrayDeque<>();
+
+    private record Revocation(long sessionId, long expiryMillis) {}
+
+    private final PriorityQueue<Revocation> revocations =
+            new PriorityQueue<>(Comparator.comparingLong(Revocation::expiryMillis));
 
     public SessionTracker(
             ServerContext server,
@@ -93,6 +100,7 @@ public final class SessionTracker implements TimedTask {
     /** Stops tracking the global sessions when a role ends. The next leader decides which of them expire. */
     void end() {
         expired.clear();
+        revocations.clear();
         leases.end();
         state.sessions().forEach(session -> expiry.remove(session.id()));
     }
@@ -100,6 +108,16 @@ public final class SessionTracker implements TimedTask {
     /** Gives a session its full timeout. */
     void track(long sessionId, int timeoutMillis) {
         expiry.touch(sessionId, timeoutMillis, server.clock().monotonicMillis());
+    }
+
+    /**
+     * Expires a revoked session when no client can rely on its last lease any longer, which takes 5/16 and 2/3 of the timeout. That is just before
+     * Curator gives up a session by itself. The ordinary expiry is rounded up to a tick, so Curator's next session would find the old znodes.
+     */
+    void expireAfterLease(Session<ClientConnection> session) {
+        int longestMillis = Math.max(session.loggedTimeoutMillis(), session.timeoutMillis());
+        revocations.add(
+                new Revocation(session.id(), server.clock().monotonicMillis() + longestMillis - longestMillis / 64));
     }
 
     /** Expires a global session without waiting for its timeout. */
@@ -152,6 +170,9 @@ public final class SessionTracker implements TimedTask {
     /** Expires sessions. All requests that arrived before this cycle must have counted as activity. */
     @Override
     public void run(long nowMillis) {
+        while (nowMillis >= nextRevocationMillis()) {
+            expireNow(revocations.remove().sessionId());
+        }
         long deadlineMillis = nextDeadlineMillis(nowMillis);
         if (nowMillis >= deadlineMillis) {
             expiry.expired(nowMillis, id -> timedOut(id, nowMillis, nowMillis - deadlineMillis > PAUSE_MILLIS));
@@ -202,6 +223,12 @@ public final class SessionTracker implements TimedTask {
     /** Omits the expiries that wait for credits, because the commit that returns a credit triggers a cycle. */
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return role.serves() || role.readsOnly() ? expiry.nextDeadlineMillis() : Long.MAX_VALUE;
+        return role.serves() || role.readsOnly()
+                ? Math.min(expiry.nextDeadlineMillis(), nextRevocationMillis())
+                : Long.MAX_VALUE;
+    }
+
+    private long nextRevocationMillis() {
+        return revocations.isEmpty() ? Long.MAX_VALUE : revocations.element().expiryMillis();
     }
 }

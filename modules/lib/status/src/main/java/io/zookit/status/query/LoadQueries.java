@@ -2,6 +2,7 @@ package io.zookit.status.query;
 
 import io.zookit.wire.MemberQuery;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,12 +49,18 @@ public final class LoadQueries {
             });
         }
         Fields result = new Fields().put("seconds", seconds);
-        rankings.forEach((name, ranking) -> result.putRows(name, highest(ranking, count)));
+        rankings.forEach((name, ranking) -> result.putRows(
+                name,
+                highest(
+                        name.startsWith("subtrees_")
+                                ? Subtrees.mostSpecific(ranking.entrySet(), Map.Entry::getKey, Map.Entry::getValue)
+                                : ranking.entrySet(),
+                        count)));
         return round.complete(result);
     }
 
-    private static List<Fields> highest(Map<String, Double> ranking, int count) {
-        return ranking.entrySet().stream()
+    private static List<Fields> highest(Collection<Map.Entry<String, Double>> ranking, int count) {
+        return ranking.stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .limit(count)
                 .map(each ->

@@ -13,12 +13,14 @@ final class MemberRound {
 
     private final ControlChannel channel;
     private final List<Fields> members;
+    private final boolean incapableLeader;
     private final Map<Long, String> missing = new TreeMap<>();
 
     MemberRound(ControlChannel channel) throws InterruptedException {
         this.channel = channel;
-        this.members = run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(MemberQuery.Kind.MEMBERS, 0))
-                .rows("members");
+        Fields ensemble = run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(MemberQuery.Kind.MEMBERS, 0));
+        this.members = ensemble.rows("members");
+        this.incapableLeader = ensemble.flag("incapable_leader");
     }
 
     /** Runs one query. The server ends a query that takes too long. */
@@ -43,10 +45,14 @@ final class MemberRound {
         return members.stream().map(member -> member.id("id")).toList();
     }
 
-    /** Returns the ids of the members that have a flag, such as {@code leads}. */
-    List<Long> ids(String flag) {
+    boolean hasIncapableLeader() {
+        return incapableLeader;
+    }
+
+    /** Returns the id of the leader or of a standalone server, if there is one. */
+    List<Long> leaders() {
         return members.stream()
-                .filter(member -> member.flag(flag))
+                .filter(member -> member.flag("leads"))
                 .map(member -> member.id("id"))
                 .toList();
     }

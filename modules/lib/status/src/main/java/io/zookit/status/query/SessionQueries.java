@@ -53,7 +53,7 @@ public final class SessionQueries {
             while (page.has("next")) {
                 page = round.ask(member, new MemberQuery(kind, SessionId.parseHex(page.text("next"))));
                 page.rows(SESSIONS).stream()
-                        .filter(wanted)
+                        .filter(wanted.or(row -> row.text(STATE).equals(CLOSING)))
                         .forEach(row ->
                                 sessions.merge(SessionId.parseHex(row.text(SESSION)), row, SessionQueries::merge));
                 while (sessions.size() > rowsMax) {
@@ -62,6 +62,8 @@ public final class SessionQueries {
             }
             kind = Kind.OWN_SESSIONS;
         }
+        // Only the leader knows that a session is closing, and it may not know the user.
+        sessions.values().removeIf(wanted.negate());
         sessions.values().forEach(session -> settleState(session, round));
         return sessions;
     }
@@ -126,7 +128,7 @@ public final class SessionQueries {
         Set<String> ids = contenders.stream().map(each -> each.text(SESSION)).collect(Collectors.toSet());
         MemberRound round = new MemberRound(channel);
         Map<Long, Fields> sessions =
-                ids.isEmpty() ? Map.of() : collect(round, ids.size(), row -> ids.contains(row.text(SESSION)));
+                ids.isEmpty() ? Map.of() : collect(round, Long.MAX_VALUE, row -> ids.contains(row.text(SESSION)));
         for (Fields contender : contenders) {
             contender
                     .map()
@@ -154,26 +156,18 @@ public final class SessionQueries {
      *
      * @param session a result of {@link #show}
      * @param now whether to delete its ephemeral znodes at once, although its client may still believe that it owns them
-     * @throws QueryException if the ensemble cannot close the session in that way
+     * @throws QueryException if the leader cannot close sessions
      */
     public Progress close(Fields session, boolean now) throws InterruptedException {
         long id = SessionId.parseHex(session.text(SESSION));
         MemberRound round = new MemberRound(channel);
         boolean local = session.flag("local");
-        List<Long> responsible = local ? List.of(session.id("member")) : round.ids("leads");
-        if (responsible.isEmpty()) {
-            if (round.ids("without_leases").isEmpty()) {
-                return Progress.PENDING;
-            }
-            throw new QueryException("Closing a session requires a leader that runs Zookit.");
-        }
-        Set<Long> silent =
-                session.rows("missing").stream().map(each -> each.id("member")).collect(Collectors.toSet());
-        if (!now
-                && session.text(STATE).equals("unknown")
-                && round.ids("without_leases").stream().anyMatch(silent::contains)) {
+        List<Long> responsible = local ? List.of(session.id("member")) : round.leaders();
+        if (!local && round.hasIncapableLeader()) {
             throw new QueryException(
-                    "The session may be connected to an Apache ZooKeeper member, which would serve it until it has ended. It can only be closed immediately (--now). Nothing was changed.");
+                    "The leader runs Apache ZooKeeper or an earlier build, which cannot close a session.");
+        } else if (responsible.isEmpty()) {
+            return Progress.PENDING;
         }
         long member = responsible.get(0);
         List<Fields> found =

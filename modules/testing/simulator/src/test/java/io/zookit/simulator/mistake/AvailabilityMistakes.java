@@ -14,7 +14,10 @@ public final class AvailabilityMistakes {
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
             mutant(
                     Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE,
-                    new Edit(PIPELINE, "SessionLifecycle", "else if (now)", "else")),
+                    new Edit(PIPELINE, "SessionLifecycle", "else if (now)", "else if (true)")),
+            mutant(
+                    Mutant.EXPIRY_REPORTED_BEFORE_THE_CLOSE,
+                    new Edit(PIPELINE, "SessionOwners", "revoked != null && !revoked.isClosing()", "false")),
             mutant(Mutant.COMMIT_OVERTAKES_SYNC, new Edit(ZAB, "Leading", "syncs.releaseBefore(zxid);", "")),
             mutant(
                     Mutant.CUMULATIVE_COMMIT_TO_APACHE,

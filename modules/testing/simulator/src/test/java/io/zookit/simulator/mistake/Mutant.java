@@ -295,4 +295,6 @@ public enum Mutant {
     // Operators.
     /** A session that an operator has closed expires before its lease has ended. */
     CLOSED_SESSION_EXPIRES_AT_ONCE,
+    /** A client learns that an operator has closed its session while its ephemeral znodes still exist. */
+    EXPIRY_REPORTED_BEFORE_THE_CLOSE,
 }
