@@ -21,16 +21,20 @@ class LargeWritesIT {
     Path directory;
 
     @Test
-    void simultaneousWritesThroughAllMembersSucceed() throws Exception {
+    void simultaneousWritesSucceedWhileAFollowerIsPaused() throws Exception {
         List<Client> clients = new ArrayList<>();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 5)
                 .with(Timing.COMPARISON)
                 .with("consensus.zab.heartbeatTimeout=0")
                 .started("-Xmx128m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-Djute.maxbuffer=16000000")
                 .startAll()) {
+            Member paused = ensemble.awaitFollower();
             for (Member member : ensemble.members()) {
-                clients.add(Client.connect(member.connectString(), 60_000));
+                if (member != paused) {
+                    clients.add(Client.connect(member.connectString(), 60_000));
+                }
             }
+            paused.pause();
             clients.get(0).zk().create("/large", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 
             byte[] value = new byte[VALUE_BYTES];

@@ -181,7 +181,7 @@ final class ClientStages {
                 mailbox,
                 queries,
                 state.heap,
-                new LargeWritePermit(server, state.channel, decode.paused(), serverId),
+                new LargeWritePermit(server, state.channel, decode.paused(), memory, serverId),
                 new PoolDemand(server.state(), memory, accept.connections(), state.voterBudgets::withhold),
                 new MemoryShedder(
                         memory,

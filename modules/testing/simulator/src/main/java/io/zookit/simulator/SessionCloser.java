@@ -1,12 +1,12 @@
 package io.zookit.simulator;
 
-import io.zookit.wire.JuteReader;
-import io.zookit.wire.TxnCodec;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.wire.JuteReader;
 import io.zookit.wire.MemberQuery;
+import io.zookit.wire.TxnCodec;
 import java.util.List;
 
 /** An operator who closes random sessions through any member while faults are injected. Their leases must still hold (invariants I29 and R1). */
@@ -32,7 +32,8 @@ final class SessionCloser {
     static void expiryReported(World world, long sessionId) {
         if (isPartOf(world)
                 && world.checkers.history().txns().stream()
-                        .map(stored -> TxnCodec.read(JuteReader.of(stored.record()))).noneMatch(logged ->
+                        .map(stored -> TxnCodec.read(JuteReader.of(stored.record())))
+                        .noneMatch(logged ->
                                 logged.header().sessionId() == sessionId && logged.txn() instanceof Txn.CloseSession)) {
             throw new Violation("I39", "session " + Zxid.text(sessionId) + " is reported as expired, but still exists");
         }

@@ -224,7 +224,13 @@ public final class DecodeStage {
                 && operations.find(opcode(bytes)) instanceof WriteOperation;
         // The writes ahead of this one may have used up the free memory.
         return !needsPermit
-                || (paused.largeWrites().admits(connection) && fits(connection, length, memory.frameBytesMax()));
+                || (paused.largeWrites().admits(connection, length)
+                        && fits(
+                                connection,
+                                length,
+                                Math.min(
+                                        memory.frameBytesMax(),
+                                        paused.largeWrites().leaderBytesMax())));
     }
 
     private static int opcode(ByteBuffer frame) {

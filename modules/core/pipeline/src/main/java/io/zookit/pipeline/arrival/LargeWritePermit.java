@@ -1,6 +1,7 @@
 package io.zookit.pipeline.arrival;
 
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.MemberChannel;
 import io.zookit.pipeline.state.ServerContext;
@@ -15,17 +16,23 @@ import java.nio.ByteBuffer;
  * <p>A write waits in the transport's buffer until the leader's {@link LargeWriteArbiter} has granted the permit. Its frame is complete by
  * then, so a slow sender delays nobody. The permit only protects memory: if it expires, or the leader has no arbiter, writes are still correct.
  *
- * <p>A request holds the server id and a byte: 1 to acquire or keep the permit, and 0 to release it. The response is the byte 1 if it is granted.
+ * <p>A request holds the server id, the length of the write (0 to release the permit), and whether the write is in progress. The response
+ * is the largest length for which the leader has memory, or 0 if the member must wait.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class LargeWritePermit implements TimedTask {
     private static final int TYPE = 2002;
-    private static final int REQUEST_BYTES = Long.BYTES + 1;
+    private static final int REQUEST_BYTES = Long.BYTES + Integer.BYTES + 1;
     private static final int POLL_MILLIS = 20;
 
-    /** A write gives up the permit after this time, because its client can delay the response by not reading. */
-    private static final int HOLD_MILLIS_MAX = 5_000;
+    /** A write gives up the permit after this time if its client is not reading, which delays the response. */
+    private static final int UNREAD_MILLIS_MAX = 2_000;
+
+    private static final int HOLD_MILLIS_MAX = 60_000;
+
+    /** A new leader waits this long for the member that holds its predecessor's permit. */
+    private static final int NEW_LEADER_MILLIS = 500;
 
     private enum Phase {
         IDLE,
@@ -36,6 +43,7 @@ public final class LargeWritePermit implements TimedTask {
     private final ServerContext server;
     private final ServerRole role;
     private final MemberChannel channel;
+    private final MemoryAccount memory;
     private final LargeWriteQueue queue;
     private final LargeWriteArbiter arbiter = new LargeWriteArbiter();
     private final long serverId;
@@ -44,9 +52,16 @@ public final class LargeWritePermit implements TimedTask {
     private int term;
     private int pendingRequests;
     private long nextPollMillis;
-    private long holdEndMillis;
+    private long holdStartMillis;
+    private long termStartMillis;
 
-    public LargeWritePermit(ServerContext server, MemberChannel channel, PausedConnections paused, long serverId) {
+    public LargeWritePermit(
+            ServerContext server,
+            MemberChannel channel,
+            PausedConnections paused,
+            MemoryAccount memory,
+            long serverId) {
+        this.memory = memory;
         this.server = server;
         this.role = server.role();
         this.channel = channel;
@@ -56,23 +71,40 @@ public final class LargeWritePermit implements TimedTask {
         channel.serve(
                 TYPE,
                 request -> new ChannelMessage(
-                        TYPE, new byte[] {(byte) (arbitrate(ByteBuffer.wrap(request.body())) ? 1 : 0)}));
+                        TYPE,
+                        ByteBuffer.allocate(Long.BYTES)
+                                .putLong(arbitrate(ByteBuffer.wrap(request.body())))
+                                .array()));
     }
 
-    private boolean arbitrate(ByteBuffer request) {
+    private long arbitrate(ByteBuffer request) {
         if (request.remaining() < REQUEST_BYTES) {
-            return false;
+            return 0;
         }
         long member = request.getLong();
-        if (request.get() != 0) {
-            return arbiter.request(member, server.clock().monotonicMillis());
+        int length = request.getInt();
+        if (length <= 0) {
+            arbiter.release(member);
+            return 0;
         }
-        arbiter.release(member);
-        return false;
+        long nowMillis = server.clock().monotonicMillis();
+        boolean isNext = arbiter.request(member, length, request.get() != 0, nowMillis);
+        memory.expectLargeWrite(arbiter.largestLength(nowMillis));
+        boolean isSettled = term == role.term() && nowMillis - termStartMillis >= NEW_LEADER_MILLIS;
+        if (!isNext || !isSettled || memory.hasExcessBacklog()) {
+            return 0;
+        }
+        return member == serverId ? memory.frameBytesMax() : memory.forwardedBytesMax();
     }
 
     @Override
     public void run(long nowMillis) {
+        if (term != role.term()) {
+            term = role.term();
+            termStartMillis = nowMillis;
+            pendingRequests = 0;
+        }
+        memory.expectLargeWrite(arbiter.largestLength(nowMillis));
         if (phase == Phase.IDLE) {
             if (!queue.hasWaiters()) {
                 return;
@@ -80,20 +112,22 @@ public final class LargeWritePermit implements TimedTask {
             phase = Phase.REQUESTING;
             nextPollMillis = nowMillis;
         }
-        if (term != role.term()) {
-            term = role.term();
-            pendingRequests = 0;
-        }
-        if (phase == Phase.HOLDING ? !queue.isInProgress() || nowMillis >= holdEndMillis : !queue.hasWaiters()) {
+
+        if (phase == Phase.HOLDING ? isFinished(nowMillis) : !queue.hasWaiters()) {
             phase = Phase.IDLE;
             queue.endAdmission();
             send(false);
         } else if (phase == Phase.REQUESTING && !hasArbiter() && (role.serves() || role.readsOnly())) {
-            hold();
+            hold(Long.MAX_VALUE);
         } else if (pendingRequests == 0 && nowMillis >= nextPollMillis) {
             nextPollMillis = nowMillis + POLL_MILLIS;
             send(true);
         }
+    }
+
+    private boolean isFinished(long nowMillis) {
+        return !queue.isInProgress()
+                || nowMillis - holdStartMillis >= (queue.waitsForClient() ? UNREAD_MILLIS_MAX : HOLD_MILLIS_MAX);
     }
 
     private boolean hasArbiter() {
@@ -102,24 +136,28 @@ public final class LargeWritePermit implements TimedTask {
 
     private void send(boolean acquire) {
         if (hasArbiter()) {
-            ByteBuffer body =
-                    ByteBuffer.allocate(REQUEST_BYTES).putLong(serverId).put((byte) (acquire ? 1 : 0));
+            ByteBuffer body = ByteBuffer.allocate(REQUEST_BYTES)
+                    .putLong(serverId)
+                    .putInt(acquire ? queue.length() : 0)
+                    .put((byte) (phase == Phase.HOLDING ? 1 : 0));
             pendingRequests++;
             channel.request(new ChannelMessage(TYPE, body.array()), response -> responded(response.body()));
         }
     }
 
     private void responded(byte[] response) {
+        long bytesMax =
+                response.length < Long.BYTES ? 0 : ByteBuffer.wrap(response).getLong();
         // A later request can only be a release, which invalidates this response.
-        if (--pendingRequests == 0 && phase == Phase.REQUESTING && response.length > 0 && response[0] != 0) {
-            hold();
+        if (--pendingRequests == 0 && phase == Phase.REQUESTING && bytesMax > 0) {
+            hold(bytesMax);
         }
     }
 
-    private void hold() {
+    private void hold(long bytesMax) {
         phase = Phase.HOLDING;
-        holdEndMillis = server.clock().monotonicMillis() + HOLD_MILLIS_MAX;
-        ClientConnection admitted = queue.admitNext();
+        holdStartMillis = server.clock().monotonicMillis();
+        ClientConnection admitted = queue.admitNext(bytesMax);
         if (admitted != null) {
             PausedConnections.resume(admitted);
         }

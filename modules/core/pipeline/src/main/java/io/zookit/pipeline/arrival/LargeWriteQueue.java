@@ -1,29 +1,31 @@
 package io.zookit.pipeline.arrival;
 
 import io.zookit.pipeline.connection.ClientConnection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of one member whose next frame needs the {@link LargeWritePermit}, and the one that is using it. Thread-safe. */
 final class LargeWriteQueue {
     private static final long NOT_DECODED = Long.MAX_VALUE;
 
-    private final Set<ClientConnection> waiting = new LinkedHashSet<>();
+    private final Map<ClientConnection, Integer> waiting = new LinkedHashMap<>();
     private volatile boolean hasWaiters;
     private @Nullable ClientConnection admitted;
+    private int admittedLength;
+    private volatile long leaderBytesMax;
 
     /** The sum of the admitted connection's charges, up to and including its large write. */
     private long chargedBytes;
 
     /** Returns whether a connection may decode its large write now. Otherwise pauses it until {@link #admitNext} returns it. */
-    synchronized boolean admits(ClientConnection connection) {
+    synchronized boolean admits(ClientConnection connection, int length) {
         if (connection == admitted && chargedBytes == NOT_DECODED) {
             return true;
         }
         connection.input().paused(true);
-        waiting.add(connection);
+        waiting.put(connection, length);
         hasWaiters = true;
         return false;
     }
@@ -41,8 +43,10 @@ final class LargeWriteQueue {
     }
 
     /** Admits and returns the connection that has waited longest, if there is one. */
-    synchronized @Nullable ClientConnection admitNext() {
-        admitted = waiting.isEmpty() ? null : waiting.iterator().next();
+    synchronized @Nullable ClientConnection admitNext(long bytesMax) {
+        leaderBytesMax = bytesMax;
+        admittedLength = length();
+        admitted = waiting.isEmpty() ? null : waiting.keySet().iterator().next();
         chargedBytes = NOT_DECODED;
         if (admitted != null) {
             remove(admitted);
@@ -58,6 +62,23 @@ final class LargeWriteQueue {
                         : admitted.memory().releasedBytes() < chargedBytes);
     }
 
+    /** Returns the length of the admitted write, or else of the next one. */
+    synchronized int length() {
+        return admitted != null || waiting.isEmpty()
+                ? admittedLength
+                : waiting.values().iterator().next();
+    }
+
+    /** Returns the largest length for which the leader had memory when it granted the permit. */
+    long leaderBytesMax() {
+        return leaderBytesMax;
+    }
+
+    /** Returns whether the client of the admitted write has unread output. */
+    synchronized boolean waitsForClient() {
+        return admitted != null && admitted.transport().pendingBytes() > 0;
+    }
+
     synchronized void endAdmission() {
         admitted = null;
     }
@@ -67,6 +88,6 @@ final class LargeWriteQueue {
     }
 
     synchronized List<ClientConnection> waiting() {
-        return List.copyOf(waiting);
+        return List.copyOf(waiting.keySet());
     }
 }

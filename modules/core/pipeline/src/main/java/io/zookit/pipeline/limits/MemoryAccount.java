@@ -74,6 +74,7 @@ public final class MemoryAccount {
     private long outputBytes;
     private long dataBytes;
     private long watchBytes;
+    private long largeWriteBytes;
 
     private volatile long backlogBytes;
     private volatile MemoryLimits limits;
@@ -108,7 +109,8 @@ public final class MemoryAccount {
         long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
         long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes();
         long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
-        backlogBytesMax = (available - budget.requestReserveBytes() - usedBytes) / 8 * 7;
+        backlogBytesMax =
+                (available - budget.requestReserveBytes() - usedBytes - WRITE_MEMORY_FACTOR * largeWriteBytes) / 8 * 7;
         available = Math.max(floor, available) - forwardedBytes - backlogBytes;
         freeBytes = Math.max(floor / 2, available - pluginBytes.get());
         pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
@@ -341,6 +343,24 @@ public final class MemoryAccount {
         }
         backlogBytes = bytes;
         return true;
+    }
+
+    /** Keeps the backlog out of the memory that a write of this length needs; 0 if no large write is expected. */
+    public void expectLargeWrite(int length) {
+        if (length != largeWriteBytes) {
+            largeWriteBytes = length;
+            divide();
+        }
+    }
+
+    /** Returns whether the consensus has yet to shrink the backlog. */
+    public boolean hasExcessBacklog() {
+        return backlogBytes > Math.max(0, backlogBytesMax);
+    }
+
+    /** Returns the length of the largest write that this leader can take from a learner now. */
+    public long forwardedBytesMax() {
+        return Math.max(FRAME_BYTES_MIN, (freeBytes + budget().replicationBytes()) / WRITE_MEMORY_FACTOR);
     }
 
     /** Charges the memory of a transaction that is not applied yet, or releases it if the number is negative. */

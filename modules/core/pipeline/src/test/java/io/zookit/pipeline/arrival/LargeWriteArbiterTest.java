@@ -1,5 +1,6 @@
 package io.zookit.pipeline.arrival;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,24 +11,37 @@ class LargeWriteArbiterTest {
 
     @Test
     void membersGetThePermitInTheOrderOfTheirFirstRequests() {
-        assertTrue(arbiter.request(3, 0));
-        assertFalse(arbiter.request(1, 1));
-        assertFalse(arbiter.request(2, 2));
-        assertTrue(arbiter.request(3, 3));
+        assertTrue(arbiter.request(3, 100, false, 0));
+        assertFalse(arbiter.request(1, 100, false, 1));
+        assertFalse(arbiter.request(2, 100, false, 2));
+        assertTrue(arbiter.request(3, 100, false, 3));
 
         arbiter.release(3);
 
-        assertFalse(arbiter.request(3, 4));
-        assertFalse(arbiter.request(2, 5));
-        assertTrue(arbiter.request(1, 6));
+        assertFalse(arbiter.request(3, 100, false, 4));
+        assertFalse(arbiter.request(2, 100, false, 5));
+        assertTrue(arbiter.request(1, 100, false, 6));
     }
 
     @Test
     void aSilentHolderLosesThePermit() {
-        assertTrue(arbiter.request(1, 0));
+        assertTrue(arbiter.request(1, 100, false, 0));
 
-        assertFalse(arbiter.request(2, LargeWriteArbiter.EXPIRY_MILLIS));
-        assertTrue(arbiter.request(2, LargeWriteArbiter.EXPIRY_MILLIS + 1));
-        assertFalse(arbiter.request(1, LargeWriteArbiter.EXPIRY_MILLIS + 2));
+        assertFalse(arbiter.request(2, 100, false, LargeWriteArbiter.EXPIRY_MILLIS));
+        assertTrue(arbiter.request(2, 100, false, LargeWriteArbiter.EXPIRY_MILLIS + 1));
+        assertFalse(arbiter.request(1, 100, false, LargeWriteArbiter.EXPIRY_MILLIS + 2));
+    }
+
+    @Test
+    void aWriteThatAnEarlierLeaderPermittedGoesFirst() {
+        arbiter.request(1, 100, false, 0);
+        arbiter.request(2, 300, true, 0);
+
+        assertFalse(arbiter.request(1, 100, false, 1));
+        assertEquals(300, arbiter.largestLength(1));
+
+        arbiter.release(2);
+        assertTrue(arbiter.request(1, 100, false, 2));
+        assertEquals(0, arbiter.largestLength(LargeWriteArbiter.EXPIRY_MILLIS + 3));
     }
 }
