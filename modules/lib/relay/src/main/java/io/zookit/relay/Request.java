@@ -6,6 +6,7 @@ import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -48,6 +49,20 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
             throw new WireFormatException("a request has the reserved xid " + xid);
         }
         return new Request(frame, xid, opcode, kindOf(opcode), now);
+    }
+
+    /** Returns a ping of the relay itself, whose response the client does not get. */
+    static Request keepAlive(long now) {
+        byte[] frame = ByteBuffer.allocate(3 * Integer.BYTES)
+                .putInt(2 * Integer.BYTES)
+                .putInt(Xid.PING)
+                .putInt(OpCode.PING.code())
+                .array();
+        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now);
+    }
+
+    boolean isKeepAlive() {
+        return xid == Xid.RELAY_NOTICE;
     }
 
     private static Kind kindOf(int opcode) {

@@ -33,6 +33,9 @@ final class RequestQueue {
     private final Deque<Request> pings = new ArrayDeque<>(1);
     private long bytes;
 
+    /** The latest activity of the client that has been passed on. */
+    private long reportedMillis = Long.MIN_VALUE;
+
     // The numbers of requests in flight, and the latest write among them.
     private int writes;
     private int repeatableReads;
@@ -42,12 +45,24 @@ final class RequestQueue {
     void add(Request request, int timeoutMillis) {
         bytes += Frames.heapBytes(request.frame());
         Request oldest = held.peek();
-        if (request.kind() == Kind.PING
-                && oldest != null
-                && request.receivedMillis() - oldest.receivedMillis() > timeoutMillis / 8) {
+        boolean isDelayed = oldest != null && request.receivedMillis() - oldest.receivedMillis() > timeoutMillis / 8;
+        if (isDelayed && request.kind() == Kind.PING) {
             held.addFirst(request);
-        } else {
-            held.add(request);
+            return;
+        }
+        held.add(request);
+        if (isDelayed) {
+            keepAlive(request.receivedMillis(), timeoutMillis);
+        }
+    }
+
+    /** Adds a ping for a client whose requests do not reach the member yet. A client that keeps sending requests sends no pings itself. */
+    void keepAlive(long now, int timeoutMillis) {
+        if (now - timeoutMillis / 8 > reportedMillis) {
+            reportedMillis = now;
+            Request ping = Request.keepAlive(now);
+            bytes += Frames.heapBytes(ping.frame());
+            held.addFirst(ping);
         }
     }
 
@@ -60,6 +75,7 @@ final class RequestQueue {
         }
         (next.kind() == Kind.PING ? pings : inFlight).add(held.remove());
         count(next, 1);
+        reportedMillis = Math.max(reportedMillis, next.receivedMillis());
         lastWriteCxid = next.kind() == Kind.WRITE ? RelayConnect.cxid(next.xid()) : lastWriteCxid;
         return next;
     }

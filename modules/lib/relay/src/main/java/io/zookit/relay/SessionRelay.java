@@ -105,6 +105,15 @@ public final class SessionRelay<M> {
         }
     }
 
+    /** Reports that the caller is not reading a request that the client has sent. As on a member, the session does not expire meanwhile. */
+    public void clientWaiting(long now) {
+        if (isServing()) {
+            lastClientMillis = now;
+            stream.requests().keepAlive(now, handshake().timeoutMillis());
+            sendRequests();
+        }
+    }
+
     private void open(ConnectRequest request, long now) {
         if (RelayConnect.isPrefix(request)) {
             throw new WireFormatException("the client is itself a relay");
@@ -156,6 +165,19 @@ public final class SessionRelay<M> {
         } catch (WireFormatException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage());
         }
+    }
+
+    /** Handles the header of a long frame, if possible. The caller then sends the rest to the client itself, and calls {@link #partialFrameEnded}. */
+    public boolean partialFrame(byte[] header, long now) {
+        boolean begun = isServing() && !search.is(Step.HANDSHAKING) && stream.beginPartial(header);
+        if (begun) {
+            memberFrame(header, now);
+        }
+        return begun;
+    }
+
+    public void partialFrameEnded() {
+        stream.endPartial();
     }
 
     /** Reports a sign of life, such as a part of a long frame. A member that was unresponsive keeps the session. */

@@ -27,6 +27,7 @@ final class SessionStream {
     private final RequestQueue requests = new RequestQueue();
     private final ConnectionState state;
     private boolean passesRenewalKeys;
+    private boolean partial;
     private int resends;
 
     SessionStream(RelayEffects<?> effects, long retainedBytesMax) {
@@ -80,6 +81,9 @@ final class SessionStream {
             return xid == Xid.RELAY_RESUME ? Progress.REPLAYED : Progress.NONE;
         }
         Request request = requests.complete(xid);
+        if (request.isKeepAlive()) {
+            return Progress.NONE;
+        }
         state.completed(request, zxid, error, reader);
         resends = 0;
         effects.sendToClient(request.authenticates() && zxid < 0 && !passesRenewalKeys ? withoutZxid(frame) : frame);
@@ -90,9 +94,25 @@ final class SessionStream {
         return ByteBuffer.wrap(frame.clone()).putLong(2 * Integer.BYTES, 0).array();
     }
 
+    /** Returns whether a frame is the next response, and can be handled without its body. The session cannot move until {@link #endPartial}. */
+    boolean beginPartial(byte[] header) {
+        Request oldest = requests.oldest();
+        partial = oldest != null
+                && !oldest.authenticates()
+                && oldest.xid() == Frames.payload(header).readInt();
+        return partial;
+    }
+
+    void endPartial() {
+        partial = false;
+    }
+
     /** Returns why the session cannot be moved now, or {@code null} if it can. */
     @Nullable
     String obstacle(int attempts) {
+        if (partial) {
+            return "the client has received a part of a response";
+        }
         return resends >= RESENDS_MAX || attempts == RelayConnect.Move.ATTEMPT_MAX
                 ? "the session has moved too often"
                 : state.obstacle();

@@ -6,106 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.OpCode;
-import io.zookit.wire.ConnectRequest;
-import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.Xid;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class SessionRelayTest {
-    private static final int TIMEOUT = 30_000;
-    private static final int SILENCE = 500;
-    private static final int CHANGED = 3;
-    private static final int NO_NODE = -101;
-
-    private final List<byte[]> toClient = new ArrayList<>();
-    private final List<byte[]> toMember = new ArrayList<>();
-    private final List<CloseCause> closes = new ArrayList<>();
-    private final List<MoveCause> disconnects = new ArrayList<>();
-    private long now;
-    private final List<Integer> attempts = new ArrayList<>();
-    private final List<MoveCause> cancels = new ArrayList<>();
-    private int addresses = 3;
-    private int timeoutMillis = TIMEOUT;
-    private byte[] connectFrame;
-    private int flags = RelayNotice.MOVABLE;
-    private SessionRelay<Integer> relay;
-    private final RelayEffects<Integer> effects = new RelayEffects<>() {
-        @Override
-        public void sendToClient(byte[] frame) {
-            toClient.add(frame);
-        }
-
-        @Override
-        public void sendToMember(byte[] frame) {
-            toMember.add(frame);
-        }
-
-        @Override
-        public void memberUnresponsive(boolean cutOff) {}
-
-        @Override
-        public void disconnect(MoveCause cause) {
-            disconnects.add(cause);
-        }
-
-        /** Takes up to three addresses in turn. */
-        @Override
-        public Integer connect(Predicate<Integer> eligible) {
-            int last = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1);
-            Integer next = Stream.of(last % 3 + 1, (last + 1) % 3 + 1, last)
-                    .filter(member -> member <= addresses && eligible.test(member))
-                    .findFirst()
-                    .orElse(null);
-            if (next != null) {
-                attempts.add(next);
-            }
-            return next;
-        }
-
-        @Override
-        public void sendToCandidate(byte[] frame) {
-            connectFrame = frame;
-        }
-
-        @Override
-        public void cancel(MoveCause cause) {
-            cancels.add(cause);
-        }
-
-        @Override
-        public void promote() {
-            toMember.clear();
-        }
-
-        @Override
-        public void moved(MoveCause cause, long pauseMillis) {}
-
-        @Override
-        public void close(CloseCause cause) {
-            closes.add(cause);
-        }
-    };
-
-    @BeforeEach
-    void openSession() {
-        attempts.clear();
-        relay = new SessionRelay<>(new RelayOptions(100, SILENCE, 200_000), effects, null);
-        client(0, 0L, timeoutMillis, 0L, "", false);
-        assertEquals(RelayConnect.ABILITY, accept().connect().protocolVersion());
-        notice(Kind.HEARTBEAT, 10);
-        assertXids(toClient, 0);
-    }
-
+class SessionRelayTest extends RelayFixture {
     @Test
     void resendsWritesBeforeTheEndOfTheReplayAndEverythingElseAfterIt() {
         client(1, OpCode.SET_DATA);
@@ -534,96 +444,37 @@ class SessionRelayTest {
         assertEquals(List.of(CloseCause.PROTOCOL_ERROR), closes);
     }
 
-    private void assertNotMoved() {
-        assertTrue(relay.isServing());
-        relay.memberClosed(now);
-        assertEquals(List.of(CloseCause.NOT_MOVABLE), closes);
+    @Test
+    void pingsForABusyClientWhoseRequestsAreHeld() {
+        client(1, OpCode.GET_CHILDREN, "/", false);
+        client(2, OpCode.DELETE, "/a", -1);
+        now = TIMEOUT / 4;
+        client(3, OpCode.EXISTS, "/", false);
+        client(4, OpCode.EXISTS, "/", false);
+        assertXids(toMember, 1, Xid.PING);
+
+        member(1, 10L, 0);
+        member(Xid.PING, 10L, 0);
+
+        assertXids(toClient, 1);
+        assertXids(toMember, 2, 3, 4);
     }
 
-    private String watchesAfterCrash() {
-        crash();
-        return Stream.generate(Frames.after(16, toMember.get(0))::readStrings)
-                .limit(5)
-                .toList()
-                .toString();
+    @Test
+    void doesNotMoveInTheMiddleOfAResponse() {
+        client(1, OpCode.GET_CHILDREN, "/", true);
+        assertTrue(relay.partialFrame(frame(1, 10L, 0), now));
+
+        assertNotMoved();
     }
 
-    private RelayConnect crash() {
-        relay.memberClosed(now);
-        return accept();
-    }
+    @Test
+    void movesWithTheWatchOfAResponseThatWasPassedOnInParts() {
+        client(1, OpCode.GET_CHILDREN, "/a", true);
+        assertXids(toMember, 1);
+        assertTrue(relay.partialFrame(frame(1, 10L, 0), now));
+        relay.partialFrameEnded();
 
-    private RelayConnect accept() {
-        relay.candidateConnected(now);
-        JuteReader first = Frames.payload(connectFrame);
-        assertTrue(RelayConnect.isPrefix(ConnectRequest.read(first)));
-        candidate(RelayConnect.ABILITY, timeoutMillis, 7L, "password", false);
-        return RelayConnect.read(first);
-    }
-
-    private void refuse(Kind kind, int refusalFlags) {
-        relay.candidateConnected(now);
-        relay.candidateFrame(noticeFrame(kind, 0, refusalFlags), now);
-    }
-
-    private void tickAt(long millis) {
-        now = millis;
-        relay.tick(now);
-    }
-
-    private void candidate(Object... fields) {
-        relay.candidateFrame(frame(fields), now);
-    }
-
-    private void call(int error, OpCode operation, String path, Object argument) {
-        client(1, operation, path, argument);
-        member(1, 10L, error);
-    }
-
-    private void event(long zxid, String path) {
-        member(Xid.NOTIFICATION, zxid, 0, CHANGED, 3, path);
-    }
-
-    private void notice(Kind kind, long zxid) {
-        relay.memberFrame(noticeFrame(kind, zxid, flags), now);
-    }
-
-    private static byte[] noticeFrame(Kind kind, long zxid, int noticeFlags) {
-        JuteWriter writer = new JuteWriter(64);
-        new RelayNotice(kind, zxid, noticeFlags, new byte[] {'x'}).write(writer);
-        return writer.toByteArray();
-    }
-
-    private void client(Object... fields) {
-        relay.clientFrame(frame(fields), now);
-    }
-
-    private void member(Object... fields) {
-        relay.memberFrame(frame(fields), now);
-    }
-
-    private static byte[] frame(Object... fields) {
-        JuteWriter writer = new JuteWriter(64);
-        int frame = writer.beginFrame();
-        for (Object field : fields) {
-            if (field instanceof Long value) {
-                writer.writeLong(value);
-            } else if (field instanceof Boolean value) {
-                writer.writeBoolean(value);
-            } else if (field instanceof String value) {
-                writer.writeString(value);
-            } else {
-                writer.writeInt(field instanceof OpCode operation ? operation.code() : (Integer) field);
-            }
-        }
-        writer.endFrame(frame);
-        return writer.toByteArray();
-    }
-
-    private static void assertXids(List<byte[]> frames, Integer... xids) {
-        assertEquals(
-                List.of(xids),
-                frames.stream().map(frame -> Frames.payload(frame).readInt()).toList());
-        frames.clear();
+        assertTrue(watchesAfterCrash().contains("/a"));
     }
 }

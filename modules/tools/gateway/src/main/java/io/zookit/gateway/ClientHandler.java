@@ -55,7 +55,7 @@ final class ClientHandler implements ByteReceiver {
             upstream.fromClient(bytes);
             updateFlow();
         }
-        paused = upstream != null && !upstream.acceptsRequests(windowBytes());
+        paused = upstream != null && (upstream.hasUnreadRequest() || !upstream.acceptsRequests(windowBytes()));
         return !paused;
     }
 
@@ -90,13 +90,14 @@ final class ClientHandler implements ByteReceiver {
 
     private void session(byte[] connectRequest) {
         try {
+            ConnectRequest request = ConnectRequest.read(JuteReader.of(connectRequest));
             // Members trust the identities in such a frame if it comes from this gateway.
-            if (RelayConnect.isPrefix(ConnectRequest.read(JuteReader.of(connectRequest)))) {
+            if (RelayConnect.isPrefix(request)) {
                 close(CloseCause.PROTOCOL_ERROR, "gateways cannot be chained");
             } else if (usesPlainMembers()) {
                 proxy(false);
             } else {
-                upstream = new RelayedSession(gateway, this, forwardedClient());
+                upstream = new RelayedSession(gateway, this, forwardedClient(), request.timeoutMillis());
             }
         } catch (WireFormatException | CertificateEncodingException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid connect request: " + malformed.getMessage());
@@ -257,6 +258,9 @@ final class ClientHandler implements ByteReceiver {
     void close() {
         closing = true;
         List<MemberLink> links = links();
+        if (upstream != null) {
+            upstream.closed();
+        }
         upstream = null;
         connection.close();
         // Output is not charged once the client is gone, so a large backlog is discarded.

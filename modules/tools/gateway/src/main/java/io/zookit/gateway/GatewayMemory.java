@@ -20,6 +20,7 @@ final class GatewayMemory {
     private long retainedBytes;
     private long nextReleaseBytes;
     private boolean enforcing;
+    private final FrameBudget frames = new FrameBudget(() -> bytesMax() - retainedBytes);
 
     /** @param clients a view of all connections */
     GatewayMemory(Collection<ClientHandler> clients, long bytesMax) {
@@ -31,6 +32,10 @@ final class GatewayMemory {
     void add(long buffered, long retained) {
         bufferedBytes += buffered;
         retainedBytes += retained;
+    }
+
+    FrameBudget.Share newShare() {
+        return frames.new Share();
     }
 
     long bytes() {

@@ -80,7 +80,8 @@ record GatewayOptions(
         boolean shared = parsed.hasMatchedOption("--share-certificate");
         require(certificate || !shared, "--share-certificate needs zookeeper.ssl.keyStore.location.");
         RelayOptions usual = RelayOptions.DEFAULT;
-        int silenceMillis = number(parsed, "--silence-millis", usual.silenceMillis(), 200, 60_000);
+        int silenceMillis =
+                number(parsed, "--silence-millis", usual.silenceMillis(), RelayOptions.SILENCE_MILLIS_MIN, 60_000);
         return new GatewayOptions(
                 Endpoint.parseAll(servers),
                 parsed.matchedOptionValue("--address", "127.0.0.1"),

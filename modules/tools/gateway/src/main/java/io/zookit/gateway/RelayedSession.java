@@ -18,21 +18,37 @@ import org.slf4j.LoggerFactory;
 final class RelayedSession implements Upstream, RelayEffects<Member> {
     private static final Logger LOG = LoggerFactory.getLogger(RelayedSession.class);
 
+    /** The length, xid, zxid and error code of a response. */
+    private static final int RESPONSE_HEADER_BYTES = 20;
+
     private final Gateway gateway;
     private final ClientHandler client;
     private final SessionRelay<Member> relay;
     private final int number;
     private final int requestBytesMax;
+    private final FrameBudget.Share share;
+
+    /** The length of the request that waits for memory, or -1. */
+    private long unreadLength = -1;
+
+    /** The rest of a response that is passed on as it arrives. */
+    private long streamedBytes;
+
     private @Nullable MemberLink link;
     private @Nullable MemberLink candidate;
     private List<MemberLink> links = List.of();
 
-    RelayedSession(Gateway gateway, ClientHandler client, RelayConnect.@Nullable ForwardedClient forwarded) {
+    RelayedSession(
+            Gateway gateway,
+            ClientHandler client,
+            RelayConnect.@Nullable ForwardedClient forwarded,
+            int timeoutMillis) {
+        this.share = gateway.memory().newShare();
         this.gateway = gateway;
         this.client = client;
         this.number = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
-        this.relay = new SessionRelay<>(gateway.options().relay(), this, forwarded);
+        this.relay = new SessionRelay<>(gateway.options().relay().forSessionTimeout(timeoutMillis), this, forwarded);
     }
 
     @Override
@@ -53,7 +69,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void fromClient(ByteBuffer bytes) {
         long now = gateway.nowMillis();
-        while (client.isOpen() && hasFrame(bytes, requestBytesMax, "a request exceeds the gateway's jute.maxbuffer")) {
+        unreadLength = -1;
+        while (client.isOpen()
+                && admits(bytes)
+                && hasFrame(bytes, requestBytesMax, "a request exceeds the gateway's jute.maxbuffer")) {
+            share.requestArrived();
             gateway.metrics().requested();
             byte[] frame = nextFrame(bytes);
             Member named =
@@ -65,12 +85,28 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         }
     }
 
+    private boolean admits(ByteBuffer bytes) {
+        if (bytes.remaining() >= Integer.BYTES && !share.admitsRequest(length(bytes))) {
+            unreadLength = length(bytes);
+        }
+        return unreadLength < 0;
+    }
+
+    private static long length(ByteBuffer frame) {
+        return Integer.toUnsignedLong(frame.getInt(frame.position()));
+    }
+
     @Override
     public void fromMember(MemberLink from, ByteBuffer bytes) {
         long now = gateway.nowMillis();
-        while (from.isOpen()
-                && hasFrame(bytes, gateway.responseBytesMax(), "a response exceeds an eighth of the heap")) {
-            if (from == link) {
+        while (from.isOpen() && bytes.hasRemaining()) {
+            if (from == link && (streamedBytes > 0 || beginStreaming(bytes, now))) {
+                stream(bytes, now);
+            } else if (bytes.remaining() < RESPONSE_HEADER_BYTES
+                    || !hasFrame(bytes, gateway.responseBytesMax(), "a response exceeds an eighth of the heap")) {
+                break;
+            } else if (from == link) {
+                share.responseEnded();
                 relay.memberFrame(nextFrame(bytes), now);
             } else {
                 relay.candidateFrame(nextFrame(bytes), now);
@@ -79,13 +115,44 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (from == link && bytes.hasRemaining()) {
             relay.memberReceiving(now);
         }
+        if (client.isOpen()) {
+            share.pending(relay.requestBytes());
+        }
+    }
+
+    /** Passes on the header of an incomplete response if there is no memory to collect it, and returns whether it did. */
+    private boolean beginStreaming(ByteBuffer bytes, long now) {
+        if (bytes.remaining() < RESPONSE_HEADER_BYTES
+                || bytes.remaining() >= Integer.BYTES + length(bytes)
+                || share.collectsResponse(length(bytes))) {
+            return false;
+        }
+        byte[] header = new byte[RESPONSE_HEADER_BYTES];
+        bytes.get(bytes.position(), header);
+        if (!relay.partialFrame(header, now)) {
+            return false;
+        }
+        streamedBytes = Integer.BYTES + length(bytes) - header.length;
+        bytes.position(bytes.position() + header.length);
+        return true;
+    }
+
+    private void stream(ByteBuffer bytes, long now) {
+        int count = (int) Math.min(streamedBytes, bytes.remaining());
+        client.send(bytes.slice(bytes.position(), count));
+        bytes.position(bytes.position() + count);
+        streamedBytes -= count;
+        if (streamedBytes == 0) {
+            relay.partialFrameEnded();
+        }
+        relay.memberReceiving(now);
     }
 
     private boolean hasFrame(ByteBuffer bytes, long lengthMax, String tooLong) {
         if (bytes.remaining() < Integer.BYTES) {
             return false;
         }
-        long length = Integer.toUnsignedLong(bytes.getInt(bytes.position()));
+        long length = length(bytes);
         if (length > lengthMax) {
             client.close(CloseCause.PROTOCOL_ERROR, tooLong + " (" + length + " > " + lengthMax + " bytes)");
             return false;
@@ -128,6 +195,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void tick(long dueMillis) {
+        if (hasUnreadRequest() && !client.isGone()) {
+            relay.clientWaiting(gateway.nowMillis());
+        }
         if (relay.deadlineMillis() <= dueMillis) {
             relay.tick(gateway.nowMillis());
         }
@@ -146,7 +216,18 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public boolean acceptsRequests(long bytesMax) {
-        return relay.requestBytes() <= bytesMax;
+        return (link == null || link.pendingBytes() <= bytesMax)
+                && (!hasUnreadRequest() || share.admitsRequest(unreadLength));
+    }
+
+    @Override
+    public boolean hasUnreadRequest() {
+        return unreadLength >= 0;
+    }
+
+    @Override
+    public void closed() {
+        share.release();
     }
 
     @Override
@@ -207,6 +288,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         LOG.debug(
                 "Session 0x{} leaves {}: {}", sessionId(), old.member().report().endpoint(), cause);
         links(null, candidate);
+        share.responseEnded();
         close(old, cause);
     }
 
@@ -264,7 +346,8 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (cause == CloseCause.SESSION_ENDED || client.isGone()) {
             client.close();
         } else {
-            client.close(cause, "session 0x" + sessionId() + ": " + relay.closeDetail());
+            client.close(
+                    cause, (relay.sessionId() == 0 ? "" : "session 0x" + sessionId() + ": ") + relay.closeDetail());
         }
     }
 

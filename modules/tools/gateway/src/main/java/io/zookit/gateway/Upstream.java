@@ -34,8 +34,16 @@ interface Upstream {
         return false;
     }
 
-    /** Returns whether to read from the client, given a limit on its pending requests. */
+    /** Releases the reservations of a closed connection. */
+    default void closed() {}
+
+    /** Returns whether to read from the client, given a limit on the output for its member. */
     boolean acceptsRequests(long bytesMax);
+
+    /** Returns whether {@link #fromClient} has stopped at a request for which there was no memory. */
+    default boolean hasUnreadRequest() {
+        return false;
+    }
 
     /** Returns whether requests are about to be sent on the current member connection. */
     default boolean hasHeldRequests() {

@@ -477,7 +477,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (outgoing.pendingBytes() > 0 && context.channel().isActive()) {
             // Send a reset, so that the peer does not mistake truncated output for complete output.
             context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-        } else if (tls != null && !outputEnded) {
+        } else if (tls != null && !outputEnded && context.channel().isActive()) {
             tls.sendCloseNotify();
         }
         // Close from the first handler, which bypasses the close handling of the TLS handlers.

@@ -1,0 +1,68 @@
+package io.zookit.assembly;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests and responses that together exceed the memory of a gateway, which has 24 MB for them. */
+class GatewayBurstsIT {
+    private static final int CLIENTS = 40;
+    private static final int CHILDREN = 1_300;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void burstsOfLargeWritesAndAListingAboveTheLimitDisconnectNobody() throws Exception {
+        List<Client> clients = new ArrayList<>();
+        try (Server server = Server.start(
+                        Distribution.built(),
+                        directory,
+                        "forceSync=no",
+                        "maxClientCnxns=0",
+                        "maxSessionTimeout=60000");
+                GatewayProcess gateway = new GatewayProcess(directory, server.connectString(), List.of())) {
+            for (int i = 0; i < CLIENTS; i++) {
+                clients.add(Client.connect(gateway.connectString(), 60_000));
+            }
+            ZooKeeper first = clients.get(0).zk();
+            first.create("/large", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+
+            List<CompletableFuture<Integer>> codes = new ArrayList<>();
+            byte[] value = new byte[1_000_000];
+            for (Client client : clients) {
+                CompletableFuture<Integer> done = new CompletableFuture<>();
+                client.zk().setData("/large", value, -1, (code, path, context, stat) -> done.complete(code), null);
+                codes.add(done);
+            }
+            assertEquals(
+                    Collections.nCopies(CLIENTS, 0),
+                    codes.stream().map(CompletableFuture::join).toList(),
+                    gateway.process()::text);
+
+            for (int i = 0; i < CHILDREN; i++) {
+                first.create(
+                        "/large/" + i + "n".repeat(10_000),
+                        null,
+                        Ids.OPEN_ACL_UNSAFE,
+                        CreateMode.PERSISTENT,
+                        (code, path, context, name) -> {},
+                        null);
+            }
+            assertEquals(CHILDREN, first.getChildren("/large", false).size());
+            assertEquals(CLIENTS, first.exists("/large", false).getVersion());
+            assertEquals(0, gateway.metric("disconnects_total"), gateway.process()::text);
+        } finally {
+            clients.parallelStream().forEach(Client::close);
+        }
+    }
+}
