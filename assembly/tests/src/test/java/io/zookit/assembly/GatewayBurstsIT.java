@@ -22,6 +22,7 @@ class GatewayBurstsIT {
     Path directory;
 
     @Test
+    @SuppressWarnings("try") // The last resource closes the clients while the gateway still runs.
     void burstsOfLargeWritesAndAListingAboveTheLimitDisconnectNobody() throws Exception {
         List<Client> clients = new ArrayList<>();
         try (Server server = Server.start(
@@ -30,7 +31,8 @@ class GatewayBurstsIT {
                         "forceSync=no",
                         "maxClientCnxns=0",
                         "maxSessionTimeout=60000");
-                GatewayProcess gateway = new GatewayProcess(directory, server.connectString(), List.of())) {
+                GatewayProcess gateway = new GatewayProcess(directory, server.connectString(), List.of());
+                AutoCloseable closer = () -> clients.parallelStream().forEach(Client::close)) {
             for (int i = 0; i < CLIENTS; i++) {
                 clients.add(Client.connect(gateway.connectString(), 60_000));
             }
@@ -61,8 +63,6 @@ class GatewayBurstsIT {
             assertEquals(CHILDREN, first.getChildren("/large", false).size());
             assertEquals(CLIENTS, first.exists("/large", false).getVersion());
             assertEquals(0, gateway.metric("disconnects_total"), gateway.process()::text);
-        } finally {
-            clients.parallelStream().forEach(Client::close);
         }
     }
 }

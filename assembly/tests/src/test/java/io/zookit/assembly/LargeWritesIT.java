@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Writes that fit into a heap one at a time, but not together. */
 class LargeWritesIT {
-    private static final int VALUE_BYTES = 12_000_000;
+    private static final int VALUE_BYTES = 15_500_000;
     private static final int WRITES_PER_CLIENT = 2;
 
     @TempDir

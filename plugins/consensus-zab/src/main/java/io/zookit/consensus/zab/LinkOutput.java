@@ -201,6 +201,8 @@ final class LinkOutput {
     /** Stops the writer thread because the link is closed. Thread-safe. */
     void close() {
         closed = true;
+        // The link can stay reachable for a while, and the memory of its queue is needed now.
+        pieces.removeIf(piece -> !(piece instanceof Piece.Stream));
         give(new Piece.Packets(List.of()));
     }
 }

@@ -54,9 +54,11 @@ final class FlowControl {
         Learner tooSlow = null;
         for (Learner learner : learners.all()) {
             long silenceMillis = learner.measureSilenceMillis(activeMillis);
-            boolean lags = learners.lags(learner, committedZxid) && !isNeeded(learner);
+            // One commit may exceed the limit, but not by a transaction that is itself larger than the limit.
+            long zxid = learners.hasOversizedTransaction(learner) ? committableZxid : committedZxid;
+            boolean lags = learners.lags(learner, zxid) && !isNeeded(learner);
             if (lags && isPaused(learner, silenceMillis)) {
-                lags = !learners.tolerateLag(learner, committedZxid);
+                lags = !learners.tolerateLag(learner, zxid);
             }
             long waitedMillis =
                     learner.addWaitedMillis(waited && learner.delaysCommits() ? elapsedMillis : -elapsedMillis);

@@ -340,6 +340,10 @@ public final class Learner {
         return end - confirmedBytes - largest;
     }
 
+    long largestTxnBytes() {
+        return largestTxnBytes;
+    }
+
     /** Returns for how long a confirmation has been due, counting from the first call that found it due. */
     public long measureSilenceMillis(long nowMillis) {
         if (step == Step.SENT || !pings.isEmpty()) {

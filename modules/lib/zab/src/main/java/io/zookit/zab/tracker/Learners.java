@@ -218,6 +218,11 @@ public final class Learners {
         return learner.isLive() && learner.unconfirmedBytes() > most && learner.lagBytes(committedZxid) > most;
     }
 
+    /** Returns whether a learner has been sent a transaction that alone exceeds the limit for its lag. */
+    public boolean hasOversizedTransaction(Learner learner) {
+        return learner.largestTxnBytes() > settings.limits().linkBytesMax();
+    }
+
     private long lagBytesMax() {
         // The lag omits the largest interval between two pings, and the bytes after the last ping.
         return settings.limits().linkBytesMax() - 2 * pingIntervalBytes();
