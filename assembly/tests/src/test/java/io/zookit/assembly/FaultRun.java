@@ -193,7 +193,7 @@ final class FaultRun implements AutoCloseable {
             ledger.get().awaitMore(LEDGER_WRITES_PER_STEP, ensemble);
         }
         if (twins.isPresent()) {
-            twins.get().start();
+            twins.get().start(step);
         }
         Member leader = ensemble.awaitLeader();
         checkSessions(workload.disruption().endPeriod(), List.of());

@@ -24,7 +24,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * direct twin with the same load, timeout, addresses and first member.
  */
 final class GatewayTwins implements AutoCloseable {
-    private static final int PACE_MILLIS = 500;
+    private static final int PACE_MILLIS = 1_000;
 
     /** Limits a connection to about 800 kB/s. */
     private static final int SLOW_LINK_MILLIS = 10;
@@ -82,8 +82,12 @@ final class GatewayTwins implements AutoCloseable {
     }
 
     /** Connects the twins of a step to a healthy ensemble. */
-    void start() throws Exception {
-        for (TwinApplication.Load load : TwinApplication.Load.values()) {
+    void start(FaultStep step) throws Exception {
+        // A delayed link between members carries only 80 kB/s, so large values would stop all progress of its member.
+        boolean narrow = step.faults().stream().anyMatch(fault -> fault.kind() == Fault.Kind.DELAY);
+        for (TwinApplication.Load each : TwinApplication.Load.values()) {
+            TwinApplication.Load load =
+                    narrow && each == TwinApplication.Load.LARGE_VALUES ? TwinApplication.Load.IDLE : each;
             Waiting.until(() -> addPair(load), () -> "the twins with the load " + load + " are connected");
         }
     }

@@ -80,7 +80,6 @@ final class Requests {
         return body.toByteArray();
     }
 
-    /** @param serverId the only member that may execute the request, or empty for any server */
     static Data data(JuteReader body) {
         byte[] bytes = body.readBuffer();
         return new Data(bytes, body.readStat());

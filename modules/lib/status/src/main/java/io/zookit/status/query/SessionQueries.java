@@ -37,14 +37,14 @@ public final class SessionQueries {
     public Fields list(String filter, int rowsMax) throws InterruptedException {
         String wanted = filter.toLowerCase(Locale.ROOT);
         MemberRound round = new MemberRound(channel);
-        TreeMap<Long, Fields> sessions = collect(round, rowsMax + 1L, row -> Stream.of(SESSION, "user", "address")
+        Map<Long, Fields> sessions = collect(round, rowsMax + 1L, row -> Stream.of(SESSION, "user", "address")
                 .anyMatch(name -> row.text(name).toLowerCase(Locale.ROOT).contains(wanted)));
         return round.complete(new Fields()
                 .putRows(SESSIONS, sessions.values().stream().limit(rowsMax).toList())
                 .put("truncated", sessions.size() > rowsMax));
     }
 
-    private static TreeMap<Long, Fields> collect(MemberRound round, long rowsMax, Predicate<Fields> wanted)
+    private static Map<Long, Fields> collect(MemberRound round, long rowsMax, Predicate<Fields> wanted)
             throws InterruptedException {
         TreeMap<Long, Fields> sessions = new TreeMap<>();
         Kind kind = Kind.ALL_SESSIONS;
