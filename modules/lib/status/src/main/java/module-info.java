@@ -5,5 +5,4 @@ module io.zookit.status {
     requires static org.jspecify;
 
     exports io.zookit.status;
-    exports io.zookit.status.query;
 }

@@ -1,10 +1,10 @@
 package io.zookit.console;
 
-import io.zookit.status.query.Fields;
-import io.zookit.status.query.LoadQueries;
-import io.zookit.status.query.QueryException;
-import io.zookit.status.query.SessionId;
-import io.zookit.status.query.SessionQueries;
+import io.zookit.status.Fields;
+import io.zookit.status.LoadQueries;
+import io.zookit.status.QueryException;
+import io.zookit.status.SessionId;
+import io.zookit.status.SessionQueries;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,6 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,7 +166,7 @@ public abstract sealed class Request permits ReadRequest, WriteRequest {
 
     /** Records when the request leaves its connection's queue, on the monotonic clock. */
     public final void started(long nowNanos) {
-        queuedMillis = (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - receivedNanos));
+        queuedMillis = (int) Math.max(0, (nowNanos - receivedNanos) / 1_000_000);
     }
 
     /** Returns how long the request waited until it was {@link #started}. */

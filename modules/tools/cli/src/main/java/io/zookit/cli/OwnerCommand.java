@@ -2,7 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.model.Escapes;
 import io.zookit.model.ZnodePath;
-import io.zookit.status.query.SessionQueries;
+import io.zookit.status.SessionQueries;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

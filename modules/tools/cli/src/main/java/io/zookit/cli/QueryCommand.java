@@ -1,7 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.model.Escapes;
-import io.zookit.status.query.Fields;
+import io.zookit.status.Fields;
 import io.zookit.wire.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;

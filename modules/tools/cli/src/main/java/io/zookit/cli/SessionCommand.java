@@ -1,9 +1,9 @@
 package io.zookit.cli;
 
-import io.zookit.status.query.Fields;
-import io.zookit.status.query.SessionId;
-import io.zookit.status.query.SessionQueries;
-import io.zookit.status.query.SessionQueries.Progress;
+import io.zookit.status.Fields;
+import io.zookit.status.SessionId;
+import io.zookit.status.SessionQueries;
+import io.zookit.status.SessionQueries.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.zookit.cli;
 
-import io.zookit.status.query.LoadQueries;
+import io.zookit.status.LoadQueries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -1,8 +1,8 @@
 package io.zookit.cli;
 
 import io.zookit.client.SecureSockets;
+import io.zookit.status.LoadQueries;
 import io.zookit.status.ProbeException;
-import io.zookit.status.query.LoadQueries;
 import io.zookit.wire.JsonReader;
 import java.io.IOException;
 import java.io.InputStream;

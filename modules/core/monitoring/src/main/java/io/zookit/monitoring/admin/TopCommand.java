@@ -7,7 +7,7 @@ import io.zookit.monitoring.usage.Usage.Share;
 import io.zookit.monitoring.usage.UsageSamples;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.metrics.CommandAnswer;
-import io.zookit.status.query.Subtrees;
+import io.zookit.status.Subtrees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.zookit.status.query;
+package io.zookit.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package io.zookit.status.query;
+package io.zookit.status;
 
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.MemberQuery;

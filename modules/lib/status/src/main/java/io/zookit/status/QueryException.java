@@ -1,4 +1,4 @@
-package io.zookit.status.query;
+package io.zookit.status;
 
 /** Signals that a query has no result. The message is for users. */
 public final class QueryException extends RuntimeException {

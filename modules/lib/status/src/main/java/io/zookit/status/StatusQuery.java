@@ -1,6 +1,5 @@
-package io.zookit.status.query;
+package io.zookit.status;
 
-import io.zookit.status.MemberStatus;
 import io.zookit.wire.MemberQuery;
 import java.util.Optional;
 

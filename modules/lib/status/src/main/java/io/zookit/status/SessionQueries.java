@@ -1,4 +1,4 @@
-package io.zookit.status.query;
+package io.zookit.status;
 
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;

@@ -1,4 +1,4 @@
-package io.zookit.status.query;
+package io.zookit.status;
 
 import java.util.Collection;
 import java.util.List;
