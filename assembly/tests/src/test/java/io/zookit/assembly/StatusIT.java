@@ -152,7 +152,8 @@ class StatusIT {
                     () -> column(admin(adminPort), "state").equals(column(status, "state")),
                     () -> admin(adminPort).toString());
             assertEquals(status.get("leader"), admin(adminPort).get("leader"));
-            assertEquals("unknown", admin(adminPort).get("health"));
+            Waiting.until(() -> "healthy".equals(admin(adminPort).get("health")), () -> admin(adminPort)
+                    .toString());
 
             environment = Map.of();
             status(first).expect(3, "TLS");

@@ -63,9 +63,9 @@ class UsageIT {
                         HttpPage.get(port, "/commands/top?count=1").body().replaceAll("[0-9.]+", "N"),
                         top.text().replaceAll("[0-9.]+", "N"));
             }
-            try (Running wrong = top("127.0.0.1:" + server.port())) {
-                assertEquals(3, wrong.exitCode(), wrong::text);
-                assertTrue(wrong.text().contains("admin.serverPort"), wrong::text);
+            try (Running anonymous = top("127.0.0.1:" + server.port())) {
+                assertEquals(3, anonymous.exitCode(), anonymous::text);
+                assertTrue(anonymous.text().contains("Permission denied"), anonymous::text);
             }
         }
     }

@@ -83,8 +83,7 @@ final class Assessment {
      */
     private Observation asRelayed(Observation seen, MemberStatus witness) {
         Long id = seen.id();
-        String connected =
-                id == null || seen.state() != MemberState.UNKNOWN ? null : witness.peer(id, PeerField.CONNECTED);
+        String connected = id == null || !seen.mayServeOthers() ? null : witness.peer(id, PeerField.CONNECTED);
         if (id == null || connected == null) {
             return seen;
         }

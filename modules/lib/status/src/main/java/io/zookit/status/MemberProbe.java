@@ -55,7 +55,7 @@ final class MemberProbe {
     Observation relayed(Observation seen) {
         Long id = seen.id();
         Endpoint address = seen.address();
-        return id == null || address == null || seen.state() != MemberState.UNKNOWN
+        return id == null || address == null || !seen.mayServeOthers()
                 ? seen
                 : lookup.relayed(id)
                         .map(report -> Observation.of(address, report, null))

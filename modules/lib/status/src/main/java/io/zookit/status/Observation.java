@@ -18,6 +18,8 @@ record Observation(
         MemberState state,
         @Nullable String detail,
         MemberStatus report) {
+    static final String CERTIFICATE_OUT_OF_DATE = "TLS failed: its certificate is outside its validity period";
+
     /** Returns the observation of a member that has responded. */
     static Observation of(Endpoint address, MemberStatus report, @Nullable String detail) {
         MemberState state = MemberState.UNKNOWN;
@@ -66,5 +68,10 @@ record Observation(
 
     boolean hasRole(String role) {
         return serves() && role.equals(report.text(Field.ROLE));
+    }
+
+    /** Returns whether the member rejected the probe for a reason that other clients may not share. */
+    boolean mayServeOthers() {
+        return state == MemberState.UNKNOWN && (detail == null || !detail.contains(CERTIFICATE_OUT_OF_DATE));
     }
 }

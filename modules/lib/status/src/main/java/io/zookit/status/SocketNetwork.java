@@ -14,6 +14,8 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,11 +122,19 @@ public final class SocketNetwork implements Network {
             }
             // Some servers reset the connection after a complete response.
             if (response.size() == 0) {
-                String step = failure instanceof SSLException ? "TLS failed: " : "connection closed: ";
-                throw new ProbeException(Kind.REJECTED, step + failure.getMessage());
+                throw new ProbeException(Kind.REJECTED, describe(failure));
             }
         }
         return response.toString(StandardCharsets.UTF_8);
+    }
+
+    private static String describe(IOException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
+                return Observation.CERTIFICATE_OUT_OF_DATE + " (" + cause.getMessage() + ")";
+            }
+        }
+        return (failure instanceof SSLException ? "TLS failed: " : "connection closed: ") + failure.getMessage();
     }
 
     private void read(InputStream in, ByteArrayOutputStream response) throws IOException {

@@ -123,9 +123,10 @@ public final class SessionLifecycle {
         Resumption.Action action = resumption.actionOn(
                 new Resumption.Server(isShadow(), role.readsOnly(), logsMoves, role.forwards(), opensLocal()));
         Connect connect = new Connect(connection, timeoutMillis, 0);
-        switch (action == Resumption.Action.ATTACH && owners.isRevoked(sessionId)
-                ? Resumption.Action.AWAIT_CLOSE
-                : action) {
+        if (action == Resumption.Action.ATTACH && owners.isRevoked(sessionId)) {
+            action = Resumption.Action.AWAIT_CLOSE;
+        }
+        switch (action) {
             case CLOSE -> replies.close(connection);
             case REFUSE -> connects.refuse(connection, sessionId);
             case CONDITIONAL_MOVE -> requestConditionalMove(request, connection, timeoutMillis);
