@@ -65,6 +65,8 @@ final class ReplicaOptions {
                 Set.of(),
                 new ServerDescription(
                         "simulated",
-                        RepairScenario.isPartOf(options) ? new SimulatedMachine(serverId) : Machine.UNKNOWN));
+                        RepairScenario.isPartOf(options) || SessionCloser.isPartOf(options)
+                                ? new SimulatedMachine(serverId)
+                                : Machine.UNKNOWN));
     }
 }

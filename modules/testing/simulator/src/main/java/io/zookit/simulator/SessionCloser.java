@@ -23,14 +23,16 @@ final class SessionCloser {
         this.chance = world.chance.named("session closer");
     }
 
-    private static boolean isPartOf(World world) {
-        long seed = world.options.seed();
-        return seed >= FIRST_SEED && seed < FIRST_SEED + SEEDS && !world.deployment.isMixed();
+    static boolean isPartOf(SimulationOptions options) {
+        long seed = options.seed();
+        return seed >= FIRST_SEED
+                && seed < FIRST_SEED + SEEDS
+                && !Deployment.of(options).isMixed();
     }
 
     /** Checks that a global session whose client has learned of its expiry is closed (invariant I39). */
     static void expiryReported(World world, long sessionId) {
-        if (isPartOf(world)
+        if (isPartOf(world.options)
                 && world.checkers.history().txns().stream()
                         .map(stored -> TxnCodec.read(JuteReader.of(stored.record())))
                         .noneMatch(logged ->
@@ -40,7 +42,7 @@ final class SessionCloser {
     }
 
     void start() {
-        if (isPartOf(world)) {
+        if (isPartOf(world.options)) {
             world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::close);
         }
     }
