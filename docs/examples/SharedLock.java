@@ -55,7 +55,7 @@ public class SharedLock {
         await(ends);
         threads.shutdown();
         try (CuratorFramework client = connect(arguments[0])) {
-            client.delete().deletingChildrenIfNeeded().forPath(LOCK);
+            client.delete().quietly().deletingChildrenIfNeeded().forPath(LOCK);
         }
     }
 
