@@ -92,7 +92,7 @@ final class GatewayTwins implements AutoCloseable {
         }
     }
 
-    /** Returns false if a member closed a connection meanwhile, as one may that is still recovering from the previous step. */
+    /** Returns false if a member closed a connection meanwhile, which can happen while it recovers from the previous step. */
     private boolean addPair(TwinApplication.Load load) throws Exception {
         try {
             TwinApplication relayed = connect(List.of(gateway.port()), new ZKClientConfig(), load);

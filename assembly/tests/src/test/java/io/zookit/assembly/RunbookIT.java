@@ -109,7 +109,7 @@ class RunbookIT {
             assertNotNull(client.zk().exists("/app/0", false));
             run(manual.command("backup", "for inspection"), 1);
             assertNotNull(client.zk().exists("/old/app/0", false));
-            // The function stands in for the other host.
+            // Replaces ssh with a function that runs the command locally.
             String ssh = "ssh() { shift; sh -c \"$*\"; }; set -o pipefail; ";
             run(ssh + manual.command("backup", "| ssh"), 1);
             client.zk().delete("/app/0", -1);

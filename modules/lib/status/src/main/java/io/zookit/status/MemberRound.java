@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The queries of one command. A member that fails a query is recorded as missing, and is not asked again. Not thread-safe. */
+/** The queries of one command. A member that fails a query is recorded as missing, and is not queried again. Not thread-safe. */
 final class MemberRound {
     private static final long POLL_MILLIS_MAX = 50;
 

@@ -43,7 +43,7 @@ public final class MemberQueries implements QueryControl, TimedTask {
     private final StateTaskQueue tasks;
     private final AuditedWrites audit;
 
-    /** The queries that another member has to answer, and those whose result a client has to fetch. Both are oldest first. */
+    /** The queries that await another member's response, and those whose result a client has to fetch. Both are oldest first. */
     private final Map<Long, Pending> relayed = new LinkedHashMap<>();
 
     private final Map<Long, Pending> unfetched = new LinkedHashMap<>();

@@ -240,7 +240,7 @@ public final class SessionOwners {
     public void move(long link, long sessionId, int timeoutMillis, int token) {
         revalidations += link == HERE ? 0 : 1;
         if (awaitsExpiry(sessionId)) {
-            // A client that heard of the expiry now would find its old znodes with a new session. Its member responds
+            // A client notified of the expiry now would find its old znodes with a new session. Its member responds
             // after the close.
             return;
         }
