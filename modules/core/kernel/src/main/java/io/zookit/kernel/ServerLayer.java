@@ -21,6 +21,10 @@ import org.slf4j.Logger;
  * from those on the class path.
  */
 final class ServerLayer {
+    /** One type from each library that a plugin may share with the server. Its package names the module. */
+    private static final List<String> SHARED_LIBRARIES =
+            List.of("io.zookit.wire.JuteReader", "io.zookit.subtree.ZnodeSession", "io.zookit.status.Assessment");
+
     private ServerLayer() {}
 
     /** Creates the layer from the jars or directories from which the server's classes were loaded. */
@@ -32,8 +36,7 @@ final class ServerLayer {
                 place(Plugins.class),
                 place(Logger.class)));
         Set<String> roots = new HashSet<>(Set.of("io.zookit.kernel", "org.slf4j"));
-        // Plugins share these libraries with the server: the encoding of messages, and the in-process client.
-        for (String type : List.of("io.zookit.wire.JuteReader", "io.zookit.subtree.ZnodeSession")) {
+        for (String type : SHARED_LIBRARIES) {
             optionalPlace(type).ifPresent(location -> {
                 locations.add(location);
                 roots.add(type.substring(0, type.lastIndexOf('.')));
