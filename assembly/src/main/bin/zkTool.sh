@@ -32,7 +32,7 @@ fi
 # What speaks to a server may do so by TLS. All others leave these two to the plugins, each of which has its own.
 secure_modules=()
 case "$1" in
-  backup | restore | recover | undelete | top | session | owner | slow | status | move-leader | drain | member | reload | resync | purge | takeover | --cert* | --key* | --cacert*) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
+  backup | restore | history | read | export | recover | undelete | top | session | owner | slow | status | move-leader | drain | member | reload | resync | purge | takeover | --cert* | --key* | --cacert*) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
   shadow) [ "${2:-}" != init ] || secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
 esac
 # check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.

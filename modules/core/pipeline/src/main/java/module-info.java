@@ -21,6 +21,8 @@ module io.zookit.pipeline {
     exports io.zookit.pipeline.limits to
             io.zookit.server,
             io.zookit.simulator;
+    exports io.zookit.pipeline.query to
+            io.zookit.server;
     exports io.zookit.pipeline.schedule to
             io.zookit.server,
             io.zookit.simulator;

@@ -1,5 +1,6 @@
 package io.zookit.assembly;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import org.apache.curator.framework.CuratorFramework;
@@ -133,6 +135,38 @@ class DiagnosticsIT {
     }
 
     @Test
+    void aSubtreeIsUndeletedFromTheHistoryOfAnotherMember() throws Exception {
+        byte[] value = new byte[600_000];
+        new Random(1).nextBytes(value);
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            client.zk().create("/shop/lost", value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            client.zk().delete("/shop/lost", -1);
+            run("zkTool.sh purge --server $SERVERS --member 1 --reclaim").expect(0, "server 1 left: snapshots");
+            ensemble.shell("zkTool.sh undelete /shop/lost --server $SERVERS --member 1 --yes")
+                    .expect(1, "No client deleted /shop/lost");
+
+            run("zkTool.sh undelete /shop/lost --server $SERVERS --yes")
+                    .expect(0, "Reading the history of server", "1 znodes created");
+
+            assertArrayEquals(value, client.zk().getData("/shop/lost", false, null));
+        }
+        run("grep -rh operation=readHistory $ZOO_LOG_DIR").expect(0, "znode=/shop/lost");
+        ensemble.shell("zkTool.sh purge --server $SERVERS --reclaim").expect(2, "Add --yes");
+        run("zkTool.sh purge --server $SERVERS").expect(0, "server 1 left", "server 2 left", "server 3 left");
+    }
+
+    @Test
+    void onlyTheSuperuserReadsOrDeletesTheHistory() throws Exception {
+        String operator = "ZK_AUTH=digest:operator:password zkTool.sh ";
+        run("zkCli.sh -server $SERVERS setAcl /zookeeper/config world:anyone:r,digest:"
+                + DigestAuthenticationProvider.generateDigest("operator:password") + ":rw");
+        run(operator + "slow $SERVERS");
+
+        ensemble.shell(operator + "read /shop --server $SERVERS").expect(3, "bypasses all ACLs");
+        ensemble.shell(operator + "purge --server $SERVERS").expect(3, "bypasses all ACLs");
+    }
+
+    @Test
     void anOperatorSeesTheFiguresOfAllMembers() throws Exception {
         String options = "--cert $ZK_CERT --key $ZK_KEY --cacert=$ZK_CACERT";
         String withoutVariables = "env -u ZK_CERT -u ZK_KEY -u ZK_CACERT ";
@@ -177,7 +211,7 @@ class DiagnosticsIT {
             browser.click("dialog button", "Close session");
             browser.click("dialog [name=now]", "");
             browser.click("dialog button.danger", "Close session");
-            browser.awaitText("#notice", "no longer served");
+            browser.awaitText("#notice", "has ended");
             Waiting.until(() -> !held.getState().isAlive(), () -> "the holder's session has expired");
         }
     }

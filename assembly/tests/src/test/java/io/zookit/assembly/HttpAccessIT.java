@@ -69,7 +69,10 @@ class HttpAccessIT {
         classify(Access.PUBLIC, "/console/api/", "charts login logout members metrics sessions status visitor");
         classify(Access.PATHS, "/console/api/", "watches");
         classify(Access.ACL, "/console/api/", "acl children count create delete export import search set stats znode");
-        classify(Access.ROOT, "/console/api/", "close-session deletions diagnostics earlier history undelete");
+        classify(
+                Access.ROOT,
+                "/console/api/",
+                "close-session continue-close-session deletions diagnostics earlier history undelete");
         classify(Access.ROOT, "/", "history");
         classify(Access.ROOT, "/history/", "changes deletions range undelete znodes");
     }

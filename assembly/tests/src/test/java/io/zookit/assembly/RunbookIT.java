@@ -251,6 +251,7 @@ class RunbookIT {
             System.err.println(SlowDisk.MISSING);
             run(reclaim, 3).expect(0, "left: snapshots");
         }
+        run(manual.next("Disk full"), 3).expect(0, "left: snapshots");
         run(manual.next("Disk full"), 3).expect(0, "is drained");
         run(manual.next("Disk full"), 3).expect(0, "accepts clients again");
     }
@@ -267,7 +268,7 @@ class RunbookIT {
                 assertTrue(writes < 64, "writes are rejected before the volume is full");
             }
             awaitStatus(1, "Server 3 has a full disk");
-            run(reclaim, 3).expect(0, "left: snapshots");
+            run(reclaim, 3).expect(0, "server 3 left: snapshots");
             Waiting.until(() -> overwrite(client), () -> "writes resume");
         }
 

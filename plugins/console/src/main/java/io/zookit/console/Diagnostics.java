@@ -1,5 +1,6 @@
 package io.zookit.console;
 
+import io.zookit.model.Zxid;
 import io.zookit.status.Fields;
 import io.zookit.status.LoadQueries;
 import io.zookit.status.QueryException;
@@ -55,14 +56,23 @@ final class Diagnostics {
         });
     }
 
+    /** Repeats the request to close a global session, which a new leader would not know. The field {@code ended} shows whether it is gone. */
+    Map<String, @Nullable Object> continueClose(Map<String, String> parameters) {
+        Fields session = new Fields().put("session", Zxid.text(ids(parameters).get(0)));
+        return run(() -> new Fields()
+                .put("ended", sessions.close(session, parameters.containsKey("now")) == SessionQueries.Progress.ENDED));
+    }
+
     private Fields session(Map<String, String> parameters) throws InterruptedException {
-        List<Long> ids;
+        return sessions.show(ids(parameters));
+    }
+
+    private static List<Long> ids(Map<String, String> parameters) {
         try {
-            ids = SessionId.candidates(parameters.getOrDefault("id", ""));
+            return SessionId.candidates(parameters.getOrDefault("id", ""));
         } catch (IllegalArgumentException invalid) {
             throw new RefusedException(RefusedException.BAD_REQUEST, String.valueOf(invalid.getMessage()));
         }
-        return sessions.show(ids);
     }
 
     private static Map<String, @Nullable Object> run(Query query) {

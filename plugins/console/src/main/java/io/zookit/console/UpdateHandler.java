@@ -62,6 +62,8 @@ final class UpdateHandler {
             case "import" -> importPart(visitors.writer(request).znodes(), request);
             case "close-session" ->
                 json(new Diagnostics(visitors.writer(request).znodes()).close(request.parameters()));
+            case "continue-close-session" ->
+                json(new Diagnostics(visitors.writer(request).znodes()).continueClose(request.parameters()));
             case "undelete" -> history.undelete(visitors.writer(request), request);
             default -> throw new RefusedException(RefusedException.NOT_FOUND, "unknown action: " + name);
         };

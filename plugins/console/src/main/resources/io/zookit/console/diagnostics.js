@@ -4,6 +4,9 @@ import {ask, element, notice, told} from './dom.js';
 import {clock, count, dateTime, duration, NONE} from './format.js';
 import {get, post} from './server.js';
 
+const CLOSE_POLL_MILLIS = 500;
+const CLOSE_MARGIN_MILLIS = 20000;
+
 const text = field => row => String(row[field] ?? NONE).replace(/^shared_/, 'shared ');
 const age = field => row => row[field] == null ? NONE : duration(row[field]);
 const millis = field => row => `${count(row[field])} ms`;
@@ -137,15 +140,40 @@ export class DiagnosticsView {
       ...paths('Ephemeral znodes', session.ephemeral_paths),
       ...paths('Watched paths', session.watched_paths),
     ], 'Close session…', () => true, {cancel: 'Back'});
+    let request;
     const closed = chosen && await ask(`Close session ${id}?`, [
       element('p', {}, `Its client is disconnected now. Its ephemeral znodes are deleted within ${duration(session.timeout_millis)}, `
         + 'so that even an unreachable client has given up its locks by then.',
       session.state === 'unknown' && ' A client of an Apache ZooKeeper member notices nothing until the session has ended.'),
       element('label', {class: 'choice'}, element('input', {type: 'checkbox', name: 'now'}), 'Delete them immediately; the client is dead'),
-    ], 'Close session', form => post('close-session', form.has('now') ? {id, now: ''} : {id}), {danger: true, cancelable: false});
+    ], 'Close session', form => {
+      request = form.has('now') ? {id, now: ''} : {id};
+      return post('close-session', request);
+    }, {danger: true, cancelable: false});
     if (closed) {
       await this.show();
-      notice(`Session ${id} is no longer served. If it is still listed after its timeout, close it again.`, true);
+      notice(`Session ${id} is no longer served. Keep this page open until it has ended.`, true);
+      await this.awaitEnd(session, request);
     }
+  }
+
+  /** Repeats the request until the session has ended, because a new leader does not know of it. */
+  async awaitEnd(session, request) {
+    const deadline = Date.now() + 2 * session.timeout_millis + CLOSE_MARGIN_MILLIS;
+    let ended = session.local;
+    let obstacle = '';
+    while (!ended && Date.now() < deadline) {
+      await new Promise(resolve => setTimeout(resolve, CLOSE_POLL_MILLIS));
+      try {
+        ({ended} = await post('continue-close-session', request));
+      } catch (failure) {
+        obstacle = ` (${failure.message})`;
+      }
+    }
+    if (!ended) {
+      throw new Error(`Session ${request.id} may still exist${obstacle}. Close it again.`);
+    }
+    await this.show();
+    notice(`Session ${request.id} has ended.`, true);
   }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles an operator's request to query, drain or reload a server, or to transfer the leadership ({@link ControlRequest}). The request acts
  * on the server that receives it, unless it names another one, and creates no transaction. Like a reconfiguration, it requires write permission on
- * {@code /zookeeper/config}.
+ * {@code /zookeeper/config}. Some queries also {@linkplain MemberQuery#requiresSuperuser require the superuser}.
  */
 final class ControlOperation implements ReadOperation<ControlOperation.Control> {
     /** @param serverId the only member that may execute the request, or empty for any server */
@@ -58,9 +58,12 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
     public ErrorCode answer(Control request, ReadContext context, JuteWriter reply) {
         Znode config = context.find(ZnodePath.CONFIG);
         Caller caller = context.caller();
-        if (config == null || !context.access().mayOperate(config.acl(), caller.identities())) {
-            if (request.query() != null) {
-                queries.denied(request.query(), caller);
+        MemberQuery query = request.query();
+        if (config == null
+                || !context.access().mayOperate(config.acl(), caller.identities())
+                || (query != null && query.requiresSuperuser() && !AccessControl.isSuper(caller.identities()))) {
+            if (query != null) {
+                queries.denied(query, caller);
             }
             return ErrorCode.NO_AUTH;
         }
@@ -74,10 +77,9 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
                 argument == 0 || argument == 1 ? member.drain(argument == 1, caller) : ErrorCode.BAD_ARGUMENTS;
             case ControlRequest.RELOAD -> startReload(argument, caller, reply);
             case ControlRequest.RELOAD_RESULT -> writeReport(argument, reply);
-            case ControlRequest.QUERY ->
-                writeId(queries.start(argument, Objects.requireNonNull(request.query()), caller), reply);
+            case ControlRequest.QUERY -> writeId(queries.start(argument, Objects.requireNonNull(query), caller), reply);
             case ControlRequest.QUERY_RESULT -> {
-                reply.writeBuffer(queries.takeResult(argument));
+                reply.writeBuffer(queries.takeResult(argument, caller));
                 yield ErrorCode.OK;
             }
             default -> ErrorCode.UNIMPLEMENTED;

@@ -17,7 +17,7 @@ public interface QueryControl {
         public void denied(MemberQuery query, Caller caller) {}
 
         @Override
-        public byte @Nullable [] takeResult(long id) {
+        public byte @Nullable [] takeResult(long id, Caller caller) {
             return null;
         }
     };
@@ -28,6 +28,6 @@ public interface QueryControl {
     /** Reports a query whose caller is not authorized. */
     void denied(MemberQuery query, Caller caller);
 
-    /** Returns and discards the result of a query, as JSON in UTF-8. Returns {@code null} while the query is in progress. */
-    byte @Nullable [] takeResult(long id);
+    /** Returns and discards the result of one of the caller's queries, as JSON in UTF-8. Returns {@code null} while the query is in progress. */
+    byte @Nullable [] takeResult(long id, Caller caller);
 }

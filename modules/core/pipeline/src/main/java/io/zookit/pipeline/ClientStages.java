@@ -32,6 +32,7 @@ import io.zookit.pipeline.prepare.PrepareStage;
 import io.zookit.pipeline.prepare.RelayTickets;
 import io.zookit.pipeline.prepare.RequestRouter;
 import io.zookit.pipeline.prepare.StartConditions;
+import io.zookit.pipeline.query.MemberJobs;
 import io.zookit.pipeline.query.MemberMailbox;
 import io.zookit.pipeline.query.MemberQueries;
 import io.zookit.pipeline.reload.LiveSettings;
@@ -57,6 +58,7 @@ final class ClientStages {
     final @Nullable MemberController controller;
     final ReloadRequests reloads;
     final MemberQueries queries;
+    final MemberJobs jobs;
     final AuthenticateStage authenticate;
     final DecodeStage decode;
     final AcceptStage accept;
@@ -100,6 +102,7 @@ final class ClientStages {
         reloads = new ReloadRequests(parts.threads().apply("reload"), parts.random());
         MemberMailbox mailbox = new MemberMailbox(server, state.channel, state.attributes, serverId);
         queries = new MemberQueries(clock, serverId, mailbox, state.tasks, state.audit);
+        jobs = new MemberJobs(clock, parts.threads().apply("job"));
 
         // ACCEPT, DECODE and AUTHENTICATE.
         RequestRing ring = new RequestRing(options.requestRingSize());
@@ -180,6 +183,7 @@ final class ClientStages {
                 tickets,
                 mailbox,
                 queries,
+                jobs,
                 state.heap,
                 new LargeWritePermit(server, state.channel, decode.paused(), memory, serverId),
                 new PoolDemand(server.state(), memory, accept.connections(), state.voterBudgets::withhold),

@@ -14,6 +14,8 @@ import io.zookit.pipeline.inspection.PipelineFacts;
 import io.zookit.pipeline.inspection.PipelineMetrics;
 import io.zookit.pipeline.limits.LowerDataLimit;
 import io.zookit.pipeline.log.LogEvent;
+import io.zookit.pipeline.query.MemberJob;
+import io.zookit.pipeline.query.PurgeJob;
 import io.zookit.pipeline.query.QueryExecutor;
 import io.zookit.pipeline.reload.LiveSettings;
 import io.zookit.pipeline.schedule.CycleTimer;
@@ -129,8 +131,8 @@ public final class Pipeline implements AutoCloseable {
                 new PipelineMetrics(
                         parts.clock(), recovered, clients.authenticate, clients.connectRate::dropProbability));
         clients.commandRunner.setFacts(facts);
-        clients.queries.handler(
-                new QueryExecutor(facts, stages.attributes, stages.channel, stages.responses.slowRequests())::execute);
+        clients.queries.handler(new QueryExecutor(
+                facts, stages.attributes, stages.channel, stages.responses.slowRequests(), clients.jobs)::execute);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 ensemble == null ? callback -> callback.accept(null) : ensemble::facts;
         this.inspection = new Inspection(
@@ -143,6 +145,9 @@ public final class Pipeline implements AutoCloseable {
                 port::bound,
                 port::secure);
         this.administration = new Administration(inspection, facts, stages.propose, stages.snapshots);
+        PurgeJob purge = new PurgeJob(stages.snapshots, parts.storage(), administration::takeSnapshotToReclaim);
+        clients.jobs.register(MemberQuery.Kind.PURGE, purge);
+        clients.jobs.register(MemberQuery.Kind.RECLAIM, purge);
         this.logReader = parts.workers().read("log", stages.logRing, stages.log, new StopOnException());
     }
 
@@ -259,6 +264,11 @@ public final class Pipeline implements AutoCloseable {
     /** See {@link MemberQueries#submit}. */
     public CompletableFuture<byte[]> query(long serverId, MemberQuery query) {
         return clients.queries.submit(serverId, query);
+    }
+
+    /** Sets the job that runs the history queries of operators. */
+    public void history(MemberJob job) {
+        clients.jobs.register(MemberQuery.Kind.HISTORY, job);
     }
 
     /** Sets the reloader that authorized clients can invoke. */
@@ -395,6 +405,7 @@ public final class Pipeline implements AutoCloseable {
             ensemble.stopBookkeeping();
         }
         stages.snapshots.close();
+        clients.jobs.close();
     }
 
     /** Stops the server after a disk error or a bug on the log thread, so that nothing later is acknowledged. */

@@ -5,6 +5,7 @@ import io.zookit.history.DeletedSubtree;
 import io.zookit.history.Deletion;
 import io.zookit.history.History;
 import io.zookit.history.HistoryFields;
+import io.zookit.history.HistoryResponder;
 import io.zookit.history.IndexDirectory;
 import io.zookit.history.Moment;
 import io.zookit.history.NewestChanges;
@@ -15,6 +16,7 @@ import io.zookit.history.RankedDeletions;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Zxid;
+import io.zookit.pipeline.query.MemberJob;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.HistoryAccess;
@@ -32,6 +34,7 @@ import io.zookit.subtree.Report;
 import io.zookit.subtree.SubtreeException;
 import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
+import io.zookit.wire.MemberQuery;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -50,15 +53,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs queries about past znode changes for management plugins. A query reads the stored files on the caller's thread,
- * so it never blocks request processing. Only one query runs at a time, and both its duration and its memory are
- * limited. Thread-safe.
+ * Runs queries about past znode changes for management plugins and for {@code zkTool.sh}. A query reads the stored files on the caller's thread,
+ * so it never blocks request processing. Only one query runs at a time, and its memory is limited. So is its duration, unless it is a job that the tool
+ * can cancel. Thread-safe.
  */
-final class ServerHistory implements HistoryAccess {
+final class ServerHistory implements HistoryAccess, MemberJob {
     private static final Logger LOG = LoggerFactory.getLogger(ServerHistory.class);
 
     private static final long QUERY_SECONDS_MAX = 30;
     private static final long WAIT_SECONDS_MAX = 2;
+    private static final long JOB_WAIT_SECONDS_MAX = 60;
+    private static final String REMEDY =
+            "Choose a smaller subtree, or run zkTool.sh with --data on the server's machine.";
     private static final int CHECKPOINTS_PER_CLOCK_READ = 1024;
     private static final int CHANGES_DEFAULT = 100;
     private static final int CHANGES_MAX = 1_000;
@@ -175,11 +181,7 @@ final class ServerHistory implements HistoryAccess {
                 new InProcessClient(server, client, scheme, credentials, heapBytesMax, bytes -> true, () -> {})) {
             long appliedZxid = session.sync();
             return query((history, fields) -> {
-                // A member has logged all earlier epochs before it serves in a new one, whose first zxid is not logged.
-                Optional<String> lag = history.awaitLog(
-                        before == null ? null : before.previous(),
-                        appliedZxid,
-                        () -> Zxid.counter(appliedZxid) == 0 ? 0 : appliedZxid);
+                Optional<String> lag = history.awaitLog(before == null ? null : before.previous(), appliedZxid);
                 if (lag.isPresent()) {
                     throw new HistoryException(Reason.UNAVAILABLE, lag.get());
                 }
@@ -242,14 +244,29 @@ final class ServerHistory implements HistoryAccess {
         return 1000 * number(parameters, "pause", History.PAUSE_MILLIS / 1000, Integer.MAX_VALUE);
     }
 
-    private Map<String, @Nullable Object> query(BiConsumer<History, Map<String, @Nullable Object>> query) {
-        return exclusively(() -> {
+    @Override
+    public void run(MemberQuery query, Output output) {
+        exclusively(JOB_WAIT_SECONDS_MAX, output::checkCancelled, () -> {
             StorageArchive archive = archives.get();
-            IndexDirectory indexes = archive.sortedTables()
-                    .map(tables -> new IndexDirectory(indexDirectory, tables, created -> {}))
-                    .orElse(null);
-            QueryLimits limits =
-                    new QueryLimits(heapBytesMax, "Use zkTool.sh on the server's machine.", new Deadline());
+            long appliedZxid = committedZxid();
+            QueryLimits limits = new QueryLimits(heapBytesMax, REMEDY, output::checkCancelled);
+            History history = new History(archive, indexes(archive), appliedZxid, limits);
+            new HistoryResponder(output::write).respond(history, appliedZxid, query.path(), query.payload());
+            return true;
+        });
+    }
+
+    private @Nullable IndexDirectory indexes(StorageArchive archive) {
+        return archive.sortedTables()
+                .map(tables -> new IndexDirectory(indexDirectory, tables, created -> {}))
+                .orElse(null);
+    }
+
+    private Map<String, @Nullable Object> query(BiConsumer<History, Map<String, @Nullable Object>> query) {
+        return exclusively(WAIT_SECONDS_MAX, () -> {}, () -> {
+            StorageArchive archive = archives.get();
+            IndexDirectory indexes = indexes(archive);
+            QueryLimits limits = new QueryLimits(heapBytesMax, REMEDY, new Deadline());
             History history = new History(archive, indexes, committedZxid(), limits);
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             query.accept(history, fields);
@@ -262,10 +279,13 @@ final class ServerHistory implements HistoryAccess {
         });
     }
 
-    private <T> T exclusively(Supplier<T> work) {
+    private <T> T exclusively(long waitSecondsMax, Runnable checkCancelled, Supplier<T> work) {
         try {
-            if (!running.tryAcquire(WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
-                throw new HistoryException(Reason.UNAVAILABLE, "Another history query is running. Retry later.");
+            for (long seconds = 1; !running.tryAcquire(1, TimeUnit.SECONDS); seconds++) {
+                checkCancelled.run();
+                if (seconds == waitSecondsMax) {
+                    throw new HistoryException(Reason.UNAVAILABLE, "Another history query is running. Retry later.");
+                }
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -196,9 +196,11 @@ public final class ZookitServer implements AutoCloseable {
         // The check pauses inside the storage plugin, which the stall monitor must not report.
         integrity.start(new ThreadWorkers(role -> new NamedThreads(name, role)));
         watched.setDataState(pipeline::dataState);
-        watched.setHistory(
-                new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock()));
+        ServerHistory history =
+                new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock());
+        watched.setHistory(history);
         watched.serves(pipeline, transport, new NamedThreads(name, "status"));
+        pipeline.history(history);
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);
             running.push(pauses.start(new NamedThreads(name, "pause-monitor"))::stop);

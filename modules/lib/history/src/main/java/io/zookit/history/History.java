@@ -7,38 +7,23 @@ import io.zookit.spi.storage.StorageArchive;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Queries past states and changes of znodes, using the snapshots and transaction logs of one server. An instance lists
- * these files at its first query, and lists them again only if one of them is purged. Memory depends on the size of the
+ * these files at its first query, and lists them again only if one of them is purged, or in {@link #end}. Memory depends on the size of the
  * queried subtree, not on the length of the log. Not thread-safe.
  *
  * <p>Queries throw {@link HistoryException}, or {@link io.zookit.spi.storage.StorageException} if a file cannot be read.
  */
-public final class History {
+public final class History implements HistoryQueries {
     /** The default for the longest pause between two deletes that {@link #lastDeletion} treats as one deletion. */
     public static final long PAUSE_MILLIS = 10_000;
 
     private static final int ATTEMPTS_MAX = 5;
-    private static final int POLLS_MAX = 8;
-    private static final long POLL_MILLIS = 250;
-
-    /** Receives changes in zxid order. */
-    public interface Listener {
-        /** Receives a change. */
-        void change(ZnodeChange change);
-
-        /** Reports that the changes between two zxids are not in the log. */
-        default void gap(long afterZxid, long untilZxid) {}
-    }
 
     private final StorageArchive archive;
     private final @Nullable IndexDirectory indexes;
@@ -59,12 +44,18 @@ public final class History {
         this.limits = limits;
     }
 
-    /** Returns the range of zxids and times that the history covers. */
+    @Override
     public HistoryRange range() {
         return query(Timeline::range);
     }
 
-    /** Returns whether the log contains a zxid, or the range of the history includes a time. */
+    @Override
+    public End end() {
+        timeline = null;
+        return query(current -> new End(current.lastZxid(), current.log().lastTime()));
+    }
+
+    @Override
     public boolean contains(Moment moment) {
         if (!moment.isTime()) {
             return query(current -> current.isLogged(moment.value()));
@@ -73,48 +64,12 @@ public final class History {
         return range.fromTime() <= moment.value() && moment.value() <= range.toTime();
     }
 
-    /**
-     * Waits briefly until the log has the changes that a running server has applied. A member applies what a quorum has
-     * logged, so its own log lags if its disk is stalled. A copy of the files lags too.
-     *
-     * @param until the last moment that the caller needs; {@code null} for the present
-     * @param lastChangeZxid returns a zxid after which the znodes of interest have not changed; called only if the log lags
-     * @return a sentence about the missing changes, or empty if there are none
-     */
-    public Optional<String> awaitLog(@Nullable Moment until, long appliedZxid, LongSupplier lastChangeZxid) {
-        if (reaches(until, appliedZxid)) {
-            return Optional.empty();
-        }
-        long needed = Math.min(appliedZxid, lastChangeZxid.getAsLong());
-        for (int polls = 0; !reaches(until, needed); polls++) {
-            if (polls == POLLS_MAX) {
-                return Optional.of(
-                        "This history ends at zxid " + Zxid.text(query(Timeline::lastZxid))
-                                + " and lacks newer changes: the member's disk is stalled, the member is out of date, or the files are a copy. Use another member.");
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-            timeline = null;
-        }
-        return Optional.empty();
-    }
-
-    private boolean reaches(@Nullable Moment until, long zxid) {
-        return query(current -> current.lastZxid() >= zxid
-                || (until != null
-                        && until.value() <= (until.isTime() ? current.log().lastTime() - 1 : current.lastZxid())));
-    }
-
-    /** Returns a message for each corrupt file that the queries have skipped. */
+    @Override
     public List<String> warnings() {
         return timeline == null ? List.of() : timeline.warnings();
     }
 
-    /**
-     * Reports the changes of a znode or subtree.
-     *
-     * @param since the first moment to report, inclusive; {@code null} for the oldest
-     * @param until the last moment to report, inclusive; {@code null} for the newest
-     */
+    @Override
     public void changes(
             String path, boolean recursive, @Nullable Moment since, @Nullable Moment until, Listener listener) {
         Scope scope = new Scope(path, recursive, false);
@@ -160,12 +115,7 @@ public final class History {
         }
     }
 
-    /**
-     * Returns a subtree as it was at a moment. The result is empty if the path did not exist.
-     *
-     * @param recursive false for the znode alone; its sequence counter and pzxid may then be outdated
-     * @param at {@code null} for the end of the log
-     */
+    @Override
     public PastSubtree read(String path, boolean recursive, @Nullable Moment at) {
         Scope scope = new Scope(path, recursive, true);
         return query(current -> {
@@ -179,15 +129,7 @@ public final class History {
         });
     }
 
-    /**
-     * Finds the last deletion of a subtree. A deletion is a series of deletes by one session. If the path itself was
-     * never deleted, finds the deletion among its descendants. Fails with the command that restores all of them if
-     * several deletions may be meant.
-     *
-     * @param before only deletes before this moment are considered; {@code null} for all
-     * @param pauseMillis the longest pause between two deletes of one deletion; after a longer pause, a new deletion
-     *     begins
-     */
+    @Override
     public DeletedSubtree lastDeletion(String path, @Nullable Moment before, long pauseMillis) {
         Scope scope = new Scope(path, true, false);
         return query(current -> {
@@ -210,19 +152,19 @@ public final class History {
         });
     }
 
-    /** Returns the newest deletions within a subtree, oldest first. The parameters are those of {@link #lastDeletion}. */
+    @Override
     public List<Deletion> deletions(String path, @Nullable Moment before, long pauseMillis) {
         return query(current ->
                 find(current, new Scope(path, true, false), before, pauseMillis).deletions());
     }
 
-    /** Ranks and groups all deletions within a subtree. The parameters are those of {@link #lastDeletion}. */
+    @Override
     public RankedDeletions rankedDeletions(String path, @Nullable Moment before, long pauseMillis) {
         return query(current ->
                 find(current, new Scope(path, true, false), before, pauseMillis).ranked());
     }
 
-    /** Returns the deletion within a subtree that ends with a zxid. */
+    @Override
     public DeletedSubtree deletion(String path, long lastZxid, long pauseMillis) {
         Deletion deletion = deletions(path, Moment.ofZxid(lastZxid + 1), pauseMillis).stream()
                 .filter(each -> each.lastZxid() == lastZxid)
@@ -236,7 +178,7 @@ public final class History {
         });
     }
 
-    /** Returns every znode of a subtree that a client has deleted at or after a moment, as it was when it was deleted. */
+    @Override
     public DeletedSubtree deletedSince(String path, Moment since) {
         return query(current -> {
             long first = (since.isTime() ? current.zxidOf(since.previous()) : current.boundOf(since.previous())) + 1;

@@ -9,7 +9,7 @@ import java.util.List;
  * dropped one whole transaction at a time, so a follow-up query can continue just before the oldest zxid that was kept.
  * A transaction is truncated only if it exceeds the limits by itself.
  */
-public final class NewestChanges implements History.Listener {
+public final class NewestChanges implements HistoryQueries.Listener {
     /** The estimated size of one change in a response. */
     private static final int CHANGE_BYTES = 1024;
 

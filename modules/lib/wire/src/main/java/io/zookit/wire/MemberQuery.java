@@ -6,9 +6,10 @@ import java.util.stream.Stream;
  * An operator's request for one member, which any member can relay. Its result is a JSON object, with the field {@code error} if it has failed.
  *
  * @param argument depends on the kind; 0 if the kind describes none
- * @param path the znode of {@link Kind#OWNER}, and otherwise empty
+ * @param path the znode that the query is about, or empty
+ * @param payload the request of {@link Kind#HISTORY}, and otherwise empty
  */
-public record MemberQuery(Kind kind, long argument, String path) {
+public record MemberQuery(Kind kind, long argument, String path, byte[] payload) {
     /** Stands for the server to which the client is connected. */
     public static final long CONNECTED_SERVER = -1;
 
@@ -34,6 +35,14 @@ public record MemberQuery(Kind kind, long argument, String path) {
         CLOSE_SESSION,
         /** Like {@link #CLOSE_SESSION}, but expires the session at once. */
         CLOSE_SESSION_NOW,
+        /** Starts a job that runs a history query. The result has the id of the job. */
+        HISTORY,
+        /** Starts a job that keeps as many snapshots as the argument, and deletes the older snapshots and logs. */
+        PURGE,
+        /** Starts a job that takes a snapshot, and deletes everything before it. */
+        RECLAIM,
+        /** The next part of the output of the job whose id is the argument. */
+        JOB_OUTPUT,
         /** A kind that only a later build knows. */
         UNKNOWN
     }
@@ -41,6 +50,16 @@ public record MemberQuery(Kind kind, long argument, String path) {
     /** Creates a query without a path. */
     public MemberQuery(Kind kind, long argument) {
         this(kind, argument, "");
+    }
+
+    /** Creates a query without a payload. */
+    public MemberQuery(Kind kind, long argument, String path) {
+        this(kind, argument, path, new byte[0]);
+    }
+
+    /** Returns whether this query reads or deletes stored data, to which no ACL applies. */
+    public boolean requiresSuperuser() {
+        return kind == Kind.HISTORY || kind == Kind.PURGE || kind == Kind.RECLAIM || kind == Kind.JOB_OUTPUT;
     }
 
     /** Returns whether this query closes a session. */
@@ -54,6 +73,7 @@ public record MemberQuery(Kind kind, long argument, String path) {
         writer.writeString(kind.name());
         writer.writeLong(argument);
         writer.writeString(path);
+        writer.writeRaw(payload, 0, payload.length);
         return writer.toByteArray();
     }
 
@@ -68,6 +88,7 @@ public record MemberQuery(Kind kind, long argument, String path) {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElse(Kind.UNKNOWN);
-        return new MemberQuery(kind, reader.readLong(), reader.readRequiredString());
+        return new MemberQuery(
+                kind, reader.readLong(), reader.readRequiredString(), reader.readRaw(reader.remaining()));
     }
 }

@@ -40,6 +40,8 @@ final class EnsembleAccess {
     static final String SERVERS_HELP =
             "The client address of one or more members, as HOST:PORT,HOST:PORT. The other members are discovered. Default: "
                     + DEFAULT_SERVERS + ".";
+    static final String SUPERUSER_ADVICE = "Authenticate as the superuser with --auth digest:super:PASSWORD or "
+            + ServerOptions.ENVIRONMENT + ". If zoo.cfg defines no superuser, see \"Credentials\" in docs/runbook.md.";
 
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration DETAILS_LIFETIME = Duration.ofSeconds(5);
@@ -254,9 +256,7 @@ final class EnsembleAccess {
                 switch (code) {
                     case NO_AUTH ->
                         "Permission denied: this command requires write permission on " + ZnodePath.CONFIG
-                                + ", like reconfig. Authenticate as the superuser with --auth digest:super:PASSWORD or "
-                                + ServerOptions.ENVIRONMENT
-                                + ". If zoo.cfg defines no superuser, see \"Credentials\" in docs/runbook.md.";
+                                + ", like reconfig. " + SUPERUSER_ADVICE;
                     case AUTH_FAILED -> "Authentication failed: the server rejected the credentials.";
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
                         "The server requires authentication. Provide credentials for a scheme in its enforce.auth.schemes.";

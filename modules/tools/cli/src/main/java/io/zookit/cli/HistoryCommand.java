@@ -1,8 +1,8 @@
 package io.zookit.cli;
 
 import io.zookit.history.DataDiff;
-import io.zookit.history.History;
 import io.zookit.history.HistoryFields;
+import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryRange;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
@@ -71,7 +71,7 @@ final class HistoryCommand extends HistoryQueryCommand {
     @Override
     int run(PrintWriter out) {
         if (onlyRange) {
-            HistoryRange range = query(History::range);
+            HistoryRange range = query(HistoryQueries::range);
             out.println(json ? json(HistoryFields.of(range)) : range);
             return Main.EXIT_NORMAL;
         }
@@ -91,7 +91,7 @@ final class HistoryCommand extends HistoryQueryCommand {
         return Main.EXIT_NORMAL;
     }
 
-    private final class Printer implements History.Listener {
+    private final class Printer implements HistoryQueries.Listener {
         private final PrintWriter out;
         private long count;
 

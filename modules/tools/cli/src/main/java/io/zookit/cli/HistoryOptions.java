@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.config.Config;
 import io.zookit.history.History;
+import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryText;
 import io.zookit.history.IndexDirectory;
 import io.zookit.history.QueryLimits;
@@ -11,7 +12,9 @@ import io.zookit.kernel.StorageOwnership;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,11 +31,14 @@ final class HistoryOptions {
     private static final String INDEX_STORAGE = "mapdb";
 
     private static final int HEAP_DIVISOR = 2;
+    private static final String ADVICE =
+            "Specify a running server with --server, or a server's zoo.cfg or data directory with --data.";
 
     @Option(
             names = "--data",
             paramLabel = "PLACE",
-            description = "The server's data: " + Main.PLACE + " (default: the zoo.cfg that zkServer.sh uses).")
+            description = "Read the history from local files: " + Main.PLACE
+                    + " (default without --server: the zoo.cfg that zkServer.sh uses).")
     private @Nullable String data;
 
     @Option(
@@ -45,7 +51,7 @@ final class HistoryOptions {
     private boolean withoutIndex;
 
     /** Runs a query, and then prints its warnings. */
-    <T> T query(Main tools, PrintWriter err, Function<History, T> query) {
+    <T> T query(Main tools, PrintWriter err, Function<HistoryQueries, T> query) {
         DataLocation place = place(tools);
         try (Storage storage = place.load(tools)) {
             Optional<StorageArchive> archive = storage.archive();
@@ -56,8 +62,8 @@ final class HistoryOptions {
             if (!place.hasFolder()
                     && (StorageOwnership.isStandard(place.storage())
                             || !storage.paths().isEmpty())) {
-                throw new ToolException(place.text() + " has no data of the storage " + place.storage()
-                        + ". Specify the server's zoo.cfg or data directory with --data.");
+                throw new ToolException(
+                        place.text() + " has no data of the storage " + place.storage() + ". " + ADVICE);
             }
             return run(archive.get(), withoutIndex ? null : indexes(tools, place, archive.get(), err), err, query);
         } finally {
@@ -66,7 +72,10 @@ final class HistoryOptions {
     }
 
     private static <T> T run(
-            StorageArchive archive, @Nullable IndexDirectory indexes, PrintWriter err, Function<History, T> query) {
+            StorageArchive archive,
+            @Nullable IndexDirectory indexes,
+            PrintWriter err,
+            Function<HistoryQueries, T> query) {
         QueryLimits limits = new QueryLimits(
                 Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
                 "Raise ZK_SERVER_HEAP, or choose a smaller subtree.",
@@ -80,10 +89,29 @@ final class HistoryOptions {
         return result;
     }
 
+    /** Returns whether the user has asked for local files, by an option or with the configuration of a shadow. */
+    boolean isSpecified(Main tools) {
+        return data != null
+                || indexDirectory != null
+                || withoutIndex
+                || localData(tools)
+                        .filter(place -> place.config().flag("shadow.enabled"))
+                        .isPresent();
+    }
+
+    /** Returns the data of the server on this machine, if there is any. */
+    Optional<DataLocation> localData(Main tools) {
+        try {
+            return Optional.of(place(tools)).filter(DataLocation::hasFolder);
+        } catch (ToolException | StartException | StorageException | UncheckedIOException noUsableServer) {
+            return Optional.empty();
+        }
+    }
+
     private DataLocation place(Main tools) {
         String text = data != null ? data : tools.properties().get(CONFIG_PROPERTY);
         if (text == null) {
-            throw new ToolException("Specify the server's zoo.cfg or data directory with --data.", Main.EXIT_INVALID);
+            throw new ToolException(ADVICE, Main.EXIT_INVALID);
         }
         // Users often pass the storage directory itself, such as a copy of version-2. Use its parent as the data
         // directory in that case.

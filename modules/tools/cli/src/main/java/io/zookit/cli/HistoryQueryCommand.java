@@ -1,12 +1,14 @@
 package io.zookit.cli;
 
-import io.zookit.history.History;
+import io.zookit.backup.Connection;
+import io.zookit.history.HistoryQueries;
 import io.zookit.history.Moment;
 import io.zookit.model.Escapes;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.concurrent.Callable;
@@ -15,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class of the commands that read past transactions and states from a server's files. They take no lock, so a
- * server may be running.
+ * Base class of the commands that read past transactions and states, either through a running ensemble or from local files. They take no lock on
+ * the files, so a server may be running.
  */
 abstract class HistoryQueryCommand implements Callable<Integer> {
     @ParentCommand
@@ -32,13 +35,34 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
     @Mixin
     private HistoryOptions source = new HistoryOptions();
 
+    @Mixin
+    private ServerOptions credentials = new ServerOptions();
+
+    @Option(
+            names = "--server",
+            paramLabel = "SERVERS",
+            description =
+                    "One or more members of a running ensemble: HOST:PORT[,HOST:PORT...]. Without --data, the history is read"
+                            + " from the ensemble, which requires the superuser.")
+    private @Nullable String servers;
+
+    @Option(
+            names = "--member",
+            paramLabel = "ID",
+            description = "With --server: read the history of this member (default: the most complete one).")
+    private @Nullable Long member;
+
+    /** Null if the history is read from local files. */
+    private @Nullable EnsembleHistory ensemble;
+
     /** Runs the command and returns its exit code. */
     abstract int run(PrintWriter out) throws IOException;
 
     @Override
     public final Integer call() throws IOException {
         PrintWriter out = line().getOut();
-        try {
+        try (EnsembleHistory remote = remoteHistory()) {
+            ensemble = remote;
             return run(out);
         } catch (HistoryException failure) {
             throw new ToolException(
@@ -54,8 +78,54 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
         }
     }
 
-    final <T> T query(Function<History, T> query) {
+    private @Nullable EnsembleHistory remoteHistory() {
+        if (servers != null && !source.isSpecified(tools())) {
+            try {
+                EnsembleAccess access = new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO);
+                return new EnsembleHistory(access, member, line().getErr());
+            } catch (IllegalArgumentException invalid) {
+                throw new ToolException(String.valueOf(invalid.getMessage()), Main.EXIT_INVALID);
+            }
+        }
+        if (member != null) {
+            throw new ToolException(
+                    "--member requires --server, and excludes the options for local files.", Main.EXIT_INVALID);
+        }
+        if (servers != null && !writes()) {
+            throw new ToolException(
+                    "--server excludes local files, such as those of --data or of a shadow.", Main.EXIT_INVALID);
+        }
+        return null;
+    }
+
+    /** Returns whether the command also writes to the servers. It may then take the history from local files. */
+    boolean writes() {
+        return false;
+    }
+
+    final <T> T query(Function<HistoryQueries, T> query) {
+        if (ensemble != null) {
+            try {
+                return ensemble.query(query);
+            } catch (ToolException | HistoryException failure) {
+                useLocalFiles(failure);
+            }
+        }
         return source.query(tools(), line().getErr(), query);
+    }
+
+    /** Continues with the data of this machine's server if the ensemble cannot serve its history. Otherwise rethrows the failure. */
+    private void useLocalFiles(RuntimeException failure) {
+        boolean isResult =
+                failure instanceof HistoryException query && query.reason() != HistoryException.Reason.TOO_LARGE;
+        if (isResult || !writes() || member != null) {
+            throw failure;
+        }
+        DataLocation local = source.localData(tools()).orElseThrow(() -> failure);
+        line().getErr()
+                .println(Escapes.controls(
+                        failure.getMessage() + " Reading the history in " + local.text() + " instead."));
+        ensemble = null;
     }
 
     /** Parses the value of an option that limits a query. */
@@ -82,8 +152,19 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
         return moment == null ? null : moment.requirePast(Instant.now());
     }
 
-    final String ownServer(ServerOptions options) {
-        return source.ownServer(tools(), options);
+    /** Returns the servers that the user has given, or else the one on this machine. */
+    final String servers() {
+        return servers == null ? source.ownServer(tools(), credentials) : servers;
+    }
+
+    final Connection connection() {
+        String target = servers();
+        if (target.contains("/")) {
+            throw new ToolException(
+                    "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
+                    Main.EXIT_INVALID);
+        }
+        return credentials.connection(target, tools().properties(), line());
     }
 
     final Main tools() {

@@ -20,24 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Base class of the commands that read an earlier state of znodes from a server's files and write it to a running
+ * Base class of the commands that read an earlier state of znodes from the history and write it to a running
  * ensemble. They always begin with a dry run.
  */
 abstract class LiveRestoreCommand extends HistoryQueryCommand {
     private static final int LISTED_MAX = 20;
-
-    @Mixin
-    private ServerOptions credentials = new ServerOptions();
-
-    @Option(
-            names = "--server",
-            paramLabel = "SERVERS",
-            description = "The running servers: HOST:PORT[,HOST:PORT...] (default: the client port in the zoo.cfg).")
-    private @Nullable String servers;
 
     @Option(names = "--dry-run", description = "Print the changes and check the permissions, but change nothing.")
     private boolean dryRun;
@@ -52,22 +42,14 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             description = "List every change instead of the first " + LISTED_MAX + ".")
     private boolean verbose;
 
-    private String target() {
-        return servers == null ? ownServer(credentials) : servers;
+    @Override
+    final boolean writes() {
+        return true;
     }
 
     /** Runs a task in a session with the running servers, and returns its exit code. */
     final int connected(RestoreTarget.Task<Integer> task) throws IOException {
-        String target = target();
-        if (target.contains("/")) {
-            throw new ToolException(
-                    "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
-                    Main.EXIT_INVALID);
-        }
-        return RestoreTarget.run(
-                credentials.connection(target, tools().properties(), line()),
-                "Run the command again: it continues where it stopped.",
-                task);
+        return RestoreTarget.run(connection(), "Run the command again: it continues where it stopped.", task);
     }
 
     /** Returns a sentence if the history lacks changes of a subtree up to a moment; {@code null} is the present. */
@@ -105,7 +87,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
         Report plan = listing(true, out);
         List<String> notes = recovery.run(true, plan);
-        out.println("Dry run on " + target() + ": " + summary(plan, "to create", "to update", "to delete"));
+        out.println("Dry run on " + servers() + ": " + summary(plan, "to create", "to update", "to delete"));
         if (dryRun || !yes) {
             int exitCode = printNotes(notes, out);
             if (dryRun) {

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.DateFormat;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,25 +18,29 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Parameters;
 
 /**
  * Deletes old snapshots and the log before the oldest retained one. Only snapshots that were read and found valid count
  * toward the number to retain. Like Apache ZooKeeper's PurgeTxnLog, whose output it matches, it can run while the
- * server is running.
+ * server is running. Without a data location, it has the members of an ensemble do the work ({@link EnsemblePurge}).
  */
 @Command(
         name = "purge",
         description =
                 "Delete all but the newest valid snapshots, and the transaction logs that only the deleted ones need."
-                        + " The server may be running.",
+                        + " Works on all members with --server, or on local files.",
         mixinStandardHelpOptions = true)
-final class PurgeCommand extends DataCommand {
+final class PurgeCommand extends ToolCommand {
     private static final int RETAINED_MIN = 3;
     private static final String NO_SNAPSHOT = "No snapshot was taken, so the log after the newest snapshot remains: ";
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PLACE",
+            description = "The local files, whose server may be running: " + Main.PLACE)
+    private @Nullable String place;
 
     @Option(
             names = "-n",
@@ -56,30 +61,78 @@ final class PurgeCommand extends DataCommand {
     @Option(
             names = "--server",
             paramLabel = "HOST:PORT",
-            description = "Where --reclaim connects to make the files storage begin a new log file (default: the"
-                    + " client port in the zoo.cfg).")
+            description = {
+                "Without PLACE: a member of the ensemble to purge, which requires the superuser.",
+                "With PLACE: where --reclaim connects to make the files storage begin a new log file (default: the"
+                        + " client port in the zoo.cfg)."
+            })
     private @Nullable String server;
+
+    @Option(names = "--member", paramLabel = "ID", description = "Without PLACE: purge only this member.")
+    private @Nullable Long member;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Without PLACE: confirm --reclaim for all members.")
+    private boolean yes;
 
     @Mixin
     private ServerOptions credentials = new ServerOptions();
 
-    @Spec
-    private @Nullable CommandSpec command;
-
     @Override
-    void checkOptions() {
-        if (reclaim && Console.require(command).commandLine().getParseResult().hasMatchedOption("-n")) {
-            throw new ParameterException(
-                    Console.require(command).commandLine(), "--reclaim cannot be combined with -n");
+    public Integer call() throws InterruptedException {
+        checkOptions();
+        try {
+            return place == null ? purgeEnsemble() : purgeFiles(DataLocation.parse(place, main()));
+        } finally {
+            out().flush();
+        }
+    }
+
+    private int purgeEnsemble() throws InterruptedException {
+        if (server == null) {
+            throw invalid("Specify PLACE or --server");
+        }
+        Connection connection = credentials.connection(server, main().properties(), commandLine());
+        try (QuerySession session =
+                QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
+            EnsemblePurge purge = new EnsemblePurge(session.jobs(), out(), quiet);
+            List<Long> members = session.members(member);
+            if (reclaim && members.size() > 1 && !yes) {
+                throw new ToolException(
+                        "This would delete the history of all " + members.size()
+                                + " members, which undelete and recover need. Add --yes, or choose one with --member.",
+                        Main.EXIT_INVALID);
+            }
+            return reclaim ? purge.reclaim(members, connection) : purge.retain(members, count);
+        }
+    }
+
+    private int purgeFiles(DataLocation data) {
+        Integer done = purgeBeside(data, main(), out());
+        if (done != null) {
+            return done;
+        }
+        try (DataLocation.Opened opened = data.open(main())) {
+            Console.printRepairs(opened.storage(), out());
+            return purgeOpened(opened.storage(), out());
+        }
+    }
+
+    private void checkOptions() {
+        if (reclaim && commandLine().getParseResult().hasMatchedOption("-n")) {
+            throw invalid("--reclaim cannot be combined with -n");
+        }
+        if (place != null && member != null) {
+            throw invalid("--member cannot be combined with PLACE");
         }
         if (count < RETAINED_MIN) {
             throw new ToolException("-n " + count + ": at least " + RETAINED_MIN + " snapshots must be kept");
         }
     }
 
-    @Override
-    @Nullable
-    Integer runBeside(DataLocation data, Main tools, PrintWriter out) {
+    /** Purges without opening the storage, which a running server has locked. Returns {@code null} if the storage has to be opened. */
+    private @Nullable Integer purgeBeside(DataLocation data, Main tools, PrintWriter out) {
         Map<Path, Long> before = new LinkedHashMap<>();
         data.files().forEach(file -> before.put(file, file.toFile().lastModified()));
         if (before.isEmpty() && !data.hasFolder()) {
@@ -143,8 +196,7 @@ final class PurgeCommand extends DataCommand {
         return Optional.ofNullable(server)
                 .or(() -> plaintext)
                 .or(() -> LocalAddress.secure(data.config(), credentials.properties(tools.properties())))
-                .map(address -> credentials.connection(
-                        address, tools.properties(), Console.require(command).commandLine()))
+                .map(address -> credentials.connection(address, tools.properties(), commandLine()))
                 // The user's TLS settings do not apply to the plaintext port.
                 .map(given -> server != null || plaintext.isEmpty()
                         ? given
@@ -170,8 +222,7 @@ final class PurgeCommand extends DataCommand {
                 .toList();
     }
 
-    @Override
-    int run(Storage storage, PrintWriter out) {
+    private int purgeOpened(Storage storage, PrintWriter out) {
         int before = storage.snapshots().zxids().size();
         long oldest = storage.snapshots().retain(retained());
         // Delete log files only if a snapshot was deleted, which shows that enough valid snapshots remain. Without

@@ -5,11 +5,14 @@ import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 import io.zookit.status.ControlChannel;
 import io.zookit.status.EnsembleStatus;
+import io.zookit.status.JobQueries;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.JuteReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** An administrative session that carries queries. Its requests throw a {@link ToolException} if they fail. */
 final class QuerySession implements ControlChannel, AutoCloseable {
@@ -71,12 +74,36 @@ final class QuerySession implements ControlChannel, AutoCloseable {
 
     @Override
     public JuteReader send(int action, long argument, byte[] payload) {
+        return send(action, argument, payload, EnsembleAccess::explain);
+    }
+
+    private JuteReader send(int action, long argument, byte[] payload, Function<ErrorCode, Optional<String>> reasons) {
         try {
             return JuteReader.of(Client.await(client.control(action, argument, payload)));
         } catch (ClientException failure) {
-            throw new ToolException(
-                    EnsembleAccess.explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+            throw new ToolException(reasons.apply(failure.code()).orElse(String.valueOf(failure.getMessage())));
         }
+    }
+
+    /** Returns the queries that read or delete stored data. */
+    JobQueries jobs() {
+        return new JobQueries((action, argument, payload) -> send(
+                action,
+                argument,
+                payload,
+                code -> code == ErrorCode.NO_AUTH
+                        ? Optional.of(
+                                "Permission denied: this command bypasses all ACLs. " + EnsembleAccess.SUPERUSER_ADVICE)
+                        : EnsembleAccess.explain(code)));
+    }
+
+    /** Returns the ids of all members, starting with the connected one, or only the id that the user has chosen. */
+    List<Long> members(@Nullable Long chosen) throws InterruptedException {
+        List<Long> members = jobs().members();
+        if (chosen != null && !members.contains(chosen)) {
+            throw new ToolException("Server " + chosen + " is not a member.", Main.EXIT_INVALID);
+        }
+        return chosen == null ? members : List.of(chosen);
     }
 
     @Override

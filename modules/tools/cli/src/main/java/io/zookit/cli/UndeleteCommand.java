@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.history.DeletedSubtree;
 import io.zookit.history.Deletion;
 import io.zookit.history.History;
+import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.RankedDeletions;
@@ -94,7 +95,8 @@ final class UndeleteCommand extends LiveRestoreCommand {
             out.println(group.deletions() + " more deletions of " + group.znodes() + " znodes below "
                     + HistoryText.printable(group.parent()) + " (--ungrouped lists them)");
         }
-        out.println(found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + query(History::range));
+        out.println(
+                found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + query(HistoryQueries::range));
         if (found.omitted() > 0) {
             out.println("note: The list is truncated, and lacks " + found.omitted()
                     + " deletions. Specify a deeper PATH, or use --before.");

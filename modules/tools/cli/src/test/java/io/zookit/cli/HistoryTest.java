@@ -8,17 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.history.DeletedSubtree;
 import io.zookit.history.History;
+import io.zookit.history.HistoryFields;
+import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryRange;
+import io.zookit.history.HistoryResponder;
 import io.zookit.history.IndexDirectory;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.QueryLimits;
+import io.zookit.history.RemoteHistory;
 import io.zookit.history.ZnodeChange;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +35,7 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The history engine on the files of both disk storages, while the storage is open. */
@@ -66,9 +73,9 @@ final class HistoryTest {
         log.close();
     }
 
-    private static List<String> changes(History history, String path) {
+    private static List<String> changes(HistoryQueries history, String path) {
         List<String> lines = new ArrayList<>();
-        history.changes(path, true, null, null, new History.Listener() {
+        history.changes(path, true, null, null, new HistoryQueries.Listener() {
             @Override
             public void change(ZnodeChange change) {
                 lines.add(change.operation() + " " + change.path() + " "
@@ -137,6 +144,77 @@ final class HistoryTest {
         for (String path : List.of("/", "/a", "/a-b", "/ab/a", "/" + "long".repeat(60), "/none")) {
             assertEquals(changes(log.history(null, LIMITS), path), changes(indexed, path), "seed " + seed);
         }
+    }
+
+    private RemoteHistory remote(QueryLimits limits, long pageBytes) {
+        return new RemoteHistory(
+                (path, request) -> {
+                    ByteArrayOutputStream response = new ByteArrayOutputStream();
+                    new HistoryResponder(response::writeBytes)
+                            .respond(log.history(log.indexes(), limits), log.zxid, path, request);
+                    return response.toByteArray();
+                },
+                pageBytes);
+    }
+
+    /** Returns a result as text, with the data of its znodes instead of the identities of their arrays. */
+    private static String describe(Function<HistoryQueries, Object> query, HistoryQueries history) {
+        try {
+            Object result = query.apply(history);
+            PastSubtree subtree = result instanceof DeletedSubtree deleted
+                    ? deleted.subtree()
+                    : result instanceof PastSubtree past ? past : null;
+            return result.toString().replaceAll("\\[B@\\w+", "")
+                    + (subtree == null
+                            ? ""
+                            : subtree.znodes().values().stream()
+                                    .map(HistoryFields::of)
+                                    .toList());
+        } catch (HistoryException failure) {
+            return failure.reason() + ": " + failure.getMessage();
+        }
+    }
+
+    @Test
+    void aServerGivesTheSameResultsAsItsFiles() {
+        long seed = new Random().nextLong();
+        Random random = new Random(seed);
+        for (int i = 1; i <= 600; i++) {
+            writeRandomly(random);
+            if (i % 250 == 0) {
+                log.snapshot();
+                log.beginEpoch();
+            }
+        }
+        log.create("/gone", "top");
+        log.set("/gone", new byte[100_000]);
+        log.create("/gone/child", "");
+        log.delete("/gone/child");
+        long deleted = log.delete("/gone");
+        Moment middle = Moment.ofZxid(Zxid.of(2, 100));
+        Moment time = Moment.ofTime(log.timeMillis - 1);
+
+        for (String path : List.of("/", "/a", "/gone", "/none", "relative")) {
+            List<Function<HistoryQueries, Object>> queries = List.of(
+                    HistoryQueries::range,
+                    HistoryQueries::end,
+                    history -> List.of(history.contains(middle), history.contains(Moment.ofTime(1))),
+                    history -> changes(history, path),
+                    history -> history.read(path, true, middle),
+                    history -> history.read(path, false, time),
+                    history -> history.read(path, true, Moment.ofZxid(deleted + 1)),
+                    history -> history.lastDeletion(path, null, 1_000),
+                    history -> history.deletions(path, middle, 1),
+                    history -> history.rankedDeletions(path, null, 1_000),
+                    history -> history.deletion(path, deleted, 1_000),
+                    history -> history.deletedSince(path, middle));
+            for (Function<HistoryQueries, Object> query : queries) {
+                assertEquals(describe(query, log.history()), describe(query, remote(LIMITS, 20_000)), "seed " + seed);
+            }
+        }
+        assertFalse(remote(LIMITS, 1).lags());
+        assertFails(HistoryException.Reason.TOO_LARGE, () -> remote(new QueryLimits(50_000, "", () -> {}), 1)
+                .lastDeletion("/gone", null, 1_000));
     }
 
     private void writeRandomly(Random random) {
@@ -282,8 +360,9 @@ final class HistoryTest {
         assertEquals(committed, history.range().toZxid());
     }
 
-    @Test
-    void aPurgeDuringAQueryIsReportedAsAGap() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPurgeDuringAQueryIsReportedAsAGap(boolean inPages) throws IOException {
         log.create("/a", "0");
         long oldestKept = 0;
         for (int i = 1; i <= 4; i++) {
@@ -291,9 +370,9 @@ final class HistoryTest {
             oldestKept = log.zxid;
             log.set("/a", "" + i);
         }
-        History history = log.history();
+        HistoryQueries history = inPages ? remote(LIMITS, 1) : log.history();
         List<String> seen = new ArrayList<>();
-        history.changes("/a", true, null, null, new History.Listener() {
+        history.changes("/a", true, null, null, new HistoryQueries.Listener() {
             @Override
             public void change(ZnodeChange change) {
                 seen.add(new String(change.after().data(), StandardCharsets.UTF_8));

@@ -86,6 +86,13 @@ public final class AuditedWrites {
         }
     }
 
+    /** Audits an operator's request to read the history of a znode, or to purge. */
+    public void storedDataAccessed(Caller caller, PeerFacts peer, String operation, @Nullable String path) {
+        if (log.isOn()) {
+            log.write(event(client(caller, peer), operation).with("znode", path), Result.INVOKED);
+        }
+    }
+
     /** Audits a query or a session close of a client that is not an operator. */
     public void queryDenied(Caller caller, PeerFacts peer) {
         if (log.isOn()) {

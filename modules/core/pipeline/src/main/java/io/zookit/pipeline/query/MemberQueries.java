@@ -35,7 +35,8 @@ public final class MemberQueries implements QueryControl, TimedTask {
     private static final int RESULT_BYTES_MAX = 512 << 10;
     private static final int RESULT_MILLIS = 10_000;
 
-    private record Pending(CompletableFuture<byte[]> result, long startMillis) {}
+    /** @param sessionId the only session that may fetch the result, or 0 */
+    private record Pending(CompletableFuture<byte[]> result, long startMillis, long sessionId) {}
 
     private final ServerClock clock;
     private final long serverId;
@@ -80,9 +81,11 @@ public final class MemberQueries implements QueryControl, TimedTask {
         if (unfetched.size() >= QUERIES_MAX) {
             return OptionalLong.empty();
         }
-        auditClose(query, caller);
+        if (caller instanceof ClientConnection connection) {
+            audit(query, connection);
+        }
         long id = nextId++;
-        unfetched.put(id, new Pending(submit(target, query), clock.monotonicMillis()));
+        unfetched.put(id, new Pending(submit(target, query), clock.monotonicMillis(), caller.sessionId()));
         return OptionalLong.of(id);
     }
 
@@ -94,22 +97,26 @@ public final class MemberQueries implements QueryControl, TimedTask {
         }
     }
 
-    private void auditClose(MemberQuery query, Caller caller) {
-        if (query.closesSession() && caller instanceof ClientConnection connection) {
+    private void audit(MemberQuery query, ClientConnection caller) {
+        if (query.kind() == MemberQuery.Kind.HISTORY && !query.path().isEmpty()) {
+            audit.storedDataAccessed(caller, caller.peer(), "readHistory", query.path());
+        } else if (query.kind() == MemberQuery.Kind.PURGE || query.kind() == MemberQuery.Kind.RECLAIM) {
+            audit.storedDataAccessed(caller, caller.peer(), "purge", null);
+        } else if (query.closesSession()) {
             audit.sessionCloseRequested(
-                    caller, connection.peer(), query.argument(), query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW);
+                    caller, caller.peer(), query.argument(), query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW);
             LOG.info(
                     "Close of session {} requested by session {} from {}",
                     Zxid.text(query.argument()),
                     Zxid.text(caller.sessionId()),
-                    connection.peer().remoteAddress());
+                    caller.peer().remoteAddress());
         }
     }
 
     @Override
-    public byte @Nullable [] takeResult(long id) {
+    public byte @Nullable [] takeResult(long id, Caller caller) {
         Pending query = unfetched.get(id);
-        if (query == null) {
+        if (query == null || query.sessionId() != caller.sessionId()) {
             return encode(failure("its result is no longer available"));
         } else if (!query.result().isDone()) {
             return null;
@@ -129,7 +136,7 @@ public final class MemberQueries implements QueryControl, TimedTask {
             return;
         }
         long id = nextId++;
-        relayed.put(id, new Pending(result, clock.monotonicMillis()));
+        relayed.put(id, new Pending(result, clock.monotonicMillis(), 0));
         send(target, id, false, query.encode());
     }
 

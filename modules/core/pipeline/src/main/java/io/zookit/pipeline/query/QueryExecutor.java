@@ -33,9 +33,16 @@ public final class QueryExecutor {
     private final MemberChannel channel;
     private final SlowRequests slow;
     private final SessionReports sessions;
+    private final MemberJobs jobs;
     private final long serverId;
 
-    public QueryExecutor(PipelineFacts facts, MemberAttributes attributes, MemberChannel channel, SlowRequests slow) {
+    public QueryExecutor(
+            PipelineFacts facts,
+            MemberAttributes attributes,
+            MemberChannel channel,
+            SlowRequests slow,
+            MemberJobs jobs) {
+        this.jobs = jobs;
         this.channel = channel;
         this.facts = facts;
         this.server = facts.server();
@@ -61,6 +68,8 @@ public final class QueryExecutor {
             case SLOW_REQUESTS -> slowRequests();
             case CLOSE_SESSION -> close(argument, false);
             case CLOSE_SESSION_NOW -> close(argument, true);
+            case HISTORY, PURGE, RECLAIM -> jobs.start(query);
+            case JOB_OUTPUT -> jobs.output(argument);
             case UNKNOWN -> MemberQueries.failure("its version does not support this query");
         };
     }

@@ -94,6 +94,20 @@ final class Purger {
         run(true);
     }
 
+    /**
+     * Keeps a number of valid snapshots and the log that they need, regardless of the policy. Runs on the calling thread.
+     *
+     * @throws CancellationException if purging is suspended
+     */
+    void purgeNow(int count) {
+        synchronized (purging) {
+            // The remaining snapshots may become the only copy of the data, so an earlier check is not enough.
+            verifier.forget();
+            purgeByCount(count);
+        }
+        reportHistoryStart();
+    }
+
     private void run(boolean afterSnapshot) {
         try {
             synchronized (purging) {
@@ -124,7 +138,7 @@ final class Purger {
         if (files != null) {
             purgeByPlan(files, afterSnapshot);
         } else if (afterSnapshot) {
-            purgeByCount();
+            purgeByCount(policy.snapshots());
         }
     }
 
@@ -139,11 +153,11 @@ final class Purger {
     }
 
     /** Keeps the whole log while there are too few valid snapshots, so that recovery can do without one of them. */
-    private void purgeByCount() {
-        int valid = verifier.verify(storage.snapshots().zxids(), policy.snapshots());
+    private void purgeByCount(int count) {
+        int valid = verifier.verify(storage.snapshots().zxids(), count);
         if (valid > 0) {
-            long oldest = storage.snapshots().retain(policy.snapshots());
-            if (valid == policy.snapshots()) {
+            long oldest = storage.snapshots().retain(count);
+            if (valid == count) {
                 storage.log().purgeBefore(oldest + 1);
             }
         }

@@ -213,6 +213,11 @@ public final class Snapshots implements AutoCloseable {
         purger.start(workers);
     }
 
+    /** See {@link Purger#purgeNow}. Thread-safe. */
+    public void purge(int retainedSnapshots) {
+        purger.purgeNow(retainedSnapshots);
+    }
+
     /** Continues the snapshot in progress, or starts one if it is due. Called at the end of each cycle. */
     public void endCycle(long nowMillis) {
         keepRoom();

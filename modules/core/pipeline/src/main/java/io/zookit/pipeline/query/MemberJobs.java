@@ -1,0 +1,135 @@
+package io.zookit.pipeline.query;
+
+import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.spi.ServerClock;
+import io.zookit.wire.MemberQuery;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs each {@link MemberJob} on its own thread, while the operator's tool polls for its output. Every poll is a short query, so a job may take
+ * any time and produce any amount of output. A job is cancelled if the polls stop.
+ *
+ * <p>Used only by the state thread, except for {@link #register} and {@link #close}.
+ */
+public final class MemberJobs implements TimedTask, AutoCloseable {
+    static final int JOBS_MAX = 4;
+    static final int IDLE_MILLIS_MAX = 15_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberJobs.class);
+
+    private record Started(JobOutput output, long polledMillis) {}
+
+    private final ServerClock clock;
+    private final ThreadFactory threads;
+    private final Map<MemberQuery.Kind, MemberJob> kinds = new ConcurrentHashMap<>();
+    private final Map<Long, Started> started = new ConcurrentHashMap<>();
+    private final List<Thread> running = new CopyOnWriteArrayList<>();
+    private volatile boolean closed;
+    private long nextId;
+
+    public MemberJobs(ServerClock clock, ThreadFactory threads) {
+        this.clock = clock;
+        this.threads = threads;
+        // A tool must not find another job under its id after a restart.
+        this.nextId = clock.wallMillis() << 12;
+    }
+
+    /** Sets the job that a kind of query starts. */
+    public void register(MemberQuery.Kind kind, MemberJob job) {
+        kinds.put(kind, job);
+    }
+
+    /** Starts the job of a query, and returns the query's result. */
+    synchronized Map<String, ?> start(MemberQuery query) {
+        MemberJob job = kinds.get(query.kind());
+        running.removeIf(thread -> !thread.isAlive());
+        if (job == null || closed) {
+            return MemberQueries.failure("it is starting or stopping");
+        } else if (Math.max(started.size(), running.size()) >= JOBS_MAX) {
+            return MemberQueries.failure(JOBS_MAX + " other history queries or purges are running; retry later");
+        }
+        JobOutput output = new JobOutput();
+        Thread thread = threads.newThread(() -> run(job, query, output));
+        thread.start();
+        running.add(thread);
+        long id = nextId++;
+        started.put(id, new Started(output, clock.monotonicMillis()));
+        return Map.of("job", Long.toString(id));
+    }
+
+    private static void run(MemberJob job, MemberQuery query, JobOutput output) {
+        String failure = "it has failed; see its log";
+        try {
+            job.run(query, output);
+            failure = null;
+        } catch (CancellationException cancelled) {
+            failure = "it has lost its leader or is stopping";
+        } catch (RuntimeException failed) {
+            LOG.warn("An operator's job has failed: {}, {}", query.kind(), failed.toString());
+            failure = failed.getMessage() == null ? failed.toString() : failed.getMessage();
+        } finally {
+            output.end(failure);
+        }
+    }
+
+    /** Returns the output that a job has produced since the last call. */
+    Map<String, ?> output(long id) {
+        Started job = started.get(id);
+        if (job == null) {
+            return MemberQueries.failure("it has restarted, or the tool was paused for too long");
+        }
+        Map<String, ?> result = job.output().fetch();
+        if (result.containsKey("more")) {
+            started.put(id, new Started(job.output(), clock.monotonicMillis()));
+        } else {
+            started.remove(id);
+        }
+        return result;
+    }
+
+    @Override
+    public void run(long nowMillis) {
+        if (started.isEmpty()) {
+            return;
+        }
+        started.forEach((id, job) -> {
+            if (nowMillis - job.polledMillis() >= IDLE_MILLIS_MAX) {
+                job.output().cancel();
+                started.remove(id);
+            }
+        });
+    }
+
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        return started.isEmpty()
+                ? Long.MAX_VALUE
+                : started.values().stream()
+                        .mapToLong(job -> job.polledMillis() + IDLE_MILLIS_MAX)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+    }
+
+    /** Cancels the jobs and waits for their threads. They are not interrupted, because that would close the storage's files. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        started.values().forEach(job -> job.output().cancel());
+        try {
+            for (Thread thread : running) {
+                thread.join();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

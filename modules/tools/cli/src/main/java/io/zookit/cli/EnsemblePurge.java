@@ -1,0 +1,78 @@
+package io.zookit.cli;
+
+import io.zookit.backup.Connection;
+import io.zookit.status.Fields;
+import io.zookit.status.JobQueries;
+import io.zookit.status.QueryException;
+import io.zookit.wire.MemberQuery;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+
+/** Has the members of a running ensemble purge their own files, one after another. Its methods return the exit code. */
+final class EnsemblePurge {
+    private interface Purge {
+        Fields run(long member) throws InterruptedException;
+    }
+
+    private final JobQueries jobs;
+    private final PrintWriter out;
+    private final boolean quiet;
+    private int exitCode = Main.EXIT_NORMAL;
+
+    EnsemblePurge(JobQueries jobs, PrintWriter out, boolean quiet) {
+        this.jobs = jobs;
+        this.out = out;
+        this.quiet = quiet;
+    }
+
+    /** Keeps a number of snapshots, and the log that they need. */
+    int retain(List<Long> members, int snapshots) throws InterruptedException {
+        return forEach(members, member -> run(member, new MemberQuery(MemberQuery.Kind.PURGE, snapshots)));
+    }
+
+    /** Takes a snapshot, and deletes everything before it. */
+    int reclaim(List<Long> members, Connection connection) throws InterruptedException {
+        MemberQuery query = new MemberQuery(MemberQuery.Kind.RECLAIM, 0);
+        return forEach(members, member -> {
+            Fields remaining = run(member, query);
+            if (!remaining.flag("log_precedes_snapshot")) {
+                return remaining;
+            }
+            Optional<String> failure = LogRollover.complete(connection);
+            if (failure.isPresent()) {
+                incomplete("Server " + member
+                        + " keeps its current log file, because only writes make it begin a new one. " + failure.get());
+                return remaining;
+            }
+            // The old log file ends after the first snapshot, so only a second one covers all of it.
+            return run(member, query);
+        });
+    }
+
+    private int forEach(List<Long> members, Purge purge) throws InterruptedException {
+        for (long member : members.stream().sorted().toList()) {
+            try {
+                Fields remaining = purge.run(member);
+                if (!quiet) {
+                    out.println("server " + member + " left: snapshots " + remaining.list("snapshots") + ", log from "
+                            + remaining.text("log_from"));
+                }
+            } catch (QueryException failed) {
+                incomplete(
+                        "Server " + member + " has not completed the purge: " + EnsembleHistory.reason(failed) + ".");
+            }
+            out.flush();
+        }
+        return exitCode;
+    }
+
+    private Fields run(long member, MemberQuery query) throws InterruptedException {
+        return Fields.parse(jobs.run(member, query, Long.MAX_VALUE));
+    }
+
+    private void incomplete(String message) {
+        out.println(message);
+        exitCode = Main.EXIT_FINDINGS;
+    }
+}
