@@ -129,10 +129,18 @@ final class QuorumLink implements TransferLink {
         output.add(source);
     }
 
-    /** Ends the link after all earlier output. The caller must close the link if writing that output takes too long. */
-    void finish() {
+    /**
+     * Ends the link after all earlier output. The caller must close the link if writing that output takes too long.
+     *
+     * @param queuedBytesMax a longer queue is discarded, because its memory is no longer charged and the next write may need it
+     */
+    void finish(long queuedBytesMax) {
         endCycle();
-        output.finish();
+        if (output.waitingBytes() > queuedBytesMax) {
+            close();
+        } else {
+            output.finish();
+        }
     }
 
     boolean isClosed() {

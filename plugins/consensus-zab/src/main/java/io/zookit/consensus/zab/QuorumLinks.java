@@ -286,7 +286,7 @@ final class QuorumLinks implements MemberLinks {
     }
 
     /**
-     * Closes a link or cancels its connection attempt, without reporting an event. Output queued for a learner is still
+     * Closes a link or cancels its connection attempt, without reporting an event. Output queued for a learner that keeps up is still
      * sent, because it may contain the commit that ends this server's leadership.
      */
     @Override
@@ -299,7 +299,7 @@ final class QuorumLinks implements MemberLinks {
         if (link != null) {
             LOG.info("Closing the quorum connection to {}: {}", link.peer(), reason);
             if (name > 0) {
-                link.finish();
+                link.finish(settings.zab().limits().linkBytesMax());
                 ending.put(link, clock.monotonicMillis() + ENDING_MILLIS);
             } else {
                 link.close();

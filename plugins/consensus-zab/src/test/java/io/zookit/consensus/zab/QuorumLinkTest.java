@@ -19,6 +19,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class QuorumLinkTest {
@@ -75,6 +77,24 @@ class QuorumLinkTest {
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void aFinishedLinkSendsItsQueueOnlyUpToTheLimit(int excessBytes, boolean discarded) throws Exception {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket learner = new Socket(port.getInetAddress(), port.getLocalPort())) {
+            QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0, 8 << 20);
+            link.send(new QuorumMessage.Proposal(1, new byte[TXN_BYTES + excessBytes]));
+
+            link.finish(TXN_BYTES);
+
+            assertEquals(discarded, link.isClosed());
+            threads.start("writer", link::write);
+            assertEquals(discarded, learner.getInputStream().readAllBytes().length < TXN_BYTES);
+            link.close();
+            threads.join();
         }
     }
 

@@ -267,6 +267,8 @@ public final class DecodeStage {
         LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
         connection.input().phase(Phase.ENDED);
         connection.closeDeliberately(reason);
+        // The transport discards its input now, but may wait for the peer to close.
+        paused.closed(connection);
         return false;
     }
 

@@ -37,7 +37,15 @@ final class LargeWriteQueue {
         }
     }
 
-    synchronized void remove(ClientConnection connection) {
+    /** Forgets a connection whose next frame will never be decoded. */
+    synchronized void abandon(ClientConnection connection) {
+        remove(connection);
+        if (connection == admitted && chargedBytes == NOT_DECODED) {
+            admitted = null;
+        }
+    }
+
+    private synchronized void remove(ClientConnection connection) {
         waiting.remove(connection);
         hasWaiters = !waiting.isEmpty();
     }

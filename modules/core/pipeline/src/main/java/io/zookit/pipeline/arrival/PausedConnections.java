@@ -54,8 +54,9 @@ public final class PausedConnections {
         return largeWrites;
     }
 
+    /** Releases what a connection has reserved for its next frame, because it is closed or closing. */
     void closed(ClientConnection connection) {
-        largeWrites.remove(connection);
+        largeWrites.abandon(connection);
         mediumFrames.release(connection);
         largeFrames.release(connection);
     }
