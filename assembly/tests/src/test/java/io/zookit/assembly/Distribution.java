@@ -55,6 +55,15 @@ record Distribution(Path directory) {
         return new Distribution(target.toAbsolutePath());
     }
 
+    /** Returns a copy that also has the optional plugin {@code transport-selector}. */
+    Distribution copyWithSelectorTransport(Path target) {
+        Distribution extended = copyTo(target);
+        copy(
+                Maven.source().resolve("plugins/transport-selector/target/plugin"),
+                extended.plugins().resolve("transport-selector"));
+        return extended;
+    }
+
     /** Copies a file, or a directory with all in it. */
     static void copy(Path source, Path target) {
         try (Stream<Path> files = Files.walk(source)) {

@@ -121,10 +121,7 @@ class FullHeapIT {
     @ParameterizedTest
     @ValueSource(strings = {"netty", "selector"})
     void simultaneousWritesThatExceedAllMemoryWaitTheirTurn(String transport) throws Exception {
-        Distribution distribution = Distribution.built().copyTo(directory.resolve("copy"));
-        Distribution.copy(
-                Maven.source().resolve("plugins/transport-selector/target/plugin"),
-                distribution.plugins().resolve("transport-selector"));
+        Distribution distribution = Distribution.built().copyWithSelectorTransport(directory.resolve("copy"));
         int writers = 200;
         ExecutorService threads = Executors.newCachedThreadPool();
         CyclicBarrier connected = new CyclicBarrier(writers);

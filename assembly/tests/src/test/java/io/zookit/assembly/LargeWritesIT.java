@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Writes that fit into a heap one at a time, but not together. */
 class LargeWritesIT {
@@ -20,14 +21,17 @@ class LargeWritesIT {
     @TempDir
     Path directory;
 
-    @Test
-    void simultaneousWritesSucceedWhileAFollowerIsPaused() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"netty", "selector"})
+    void simultaneousWritesSucceedWhileAFollowerIsPaused(String transport) throws Exception {
+        Distribution distribution = Distribution.built().copyWithSelectorTransport(directory.resolve("copy"));
         List<Client> clients = new ArrayList<>();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 5)
                 .with(Timing.COMPARISON)
-                .with("consensus.zab.heartbeatTimeout=0")
-                .started("-Xmx128m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-Djute.maxbuffer=16000000")
-                .startAll()) {
+                .with("consensus.zab.heartbeatTimeout=0", "plugin.transport=" + transport)
+                .started("-Xmx128m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-Djute.maxbuffer=16000000")) {
+            ensemble.members().forEach(member -> member.runs(distribution));
+            ensemble.startAll();
             Member paused = ensemble.awaitFollower();
             for (Member member : ensemble.members()) {
                 if (member != paused) {

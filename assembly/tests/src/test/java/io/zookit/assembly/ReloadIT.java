@@ -131,6 +131,45 @@ class ReloadIT {
     }
 
     @Test
+    void aDeadVotersDataLimitIsReportedAndCanBeLifted() throws Exception {
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory, 3).with("limits.dataBytes=500000").startAll()) {
+            Member leader = ensemble.awaitLeader();
+            Member dead = ensemble.awaitFollower();
+            Path file = leader.configuration();
+            try (Client client = Client.connect(leader.connectString())) {
+                client.zk().create("/large", new byte[510_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                Waiting.until(() -> !mayCreate(client), ensemble::text);
+                dead.kill();
+                List<Member> survivors =
+                        ensemble.members().stream().filter(each -> each != dead).toList();
+                for (Member member : survivors) {
+                    set(member.configuration(), "limits.dataBytes=5000000");
+                    if (member != leader) {
+                        tool("reload", "--config", member.configuration().toString());
+                    }
+                }
+                Waiting.until(
+                        () -> tool("reload", "--dry-run", "--config", file.toString())
+                                .text()
+                                .contains("which is down"),
+                        ensemble::text);
+
+                tool("reload", "--config", file.toString())
+                        .expect(1, "in effect is 500000 bytes, that of server " + dead.id());
+                assertFalse(mayCreate(client));
+
+                for (Member member : survivors) {
+                    set(member.configuration(), "limits.ignoreDisconnectedVoters=true");
+                    tool("reload", "--config", member.configuration().toString())
+                            .expect(0);
+                }
+                Waiting.until(() -> mayCreate(client), ensemble::text);
+            }
+        }
+    }
+
+    @Test
     void aMixedEnsembleIsReloadedPartlyAndPassesOnTheDataLimit() throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, Member.Kind.APACHE, Member.Kind.OURS, Member.Kind.OURS)
                 .with(superuser(SUPER))) {

@@ -9,8 +9,6 @@ import io.zookit.wire.RelayConnect.ForwardedClient;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param <M> identifies a member
  */
 public final class SessionRelay<M> {
-    /** An attempt is abandoned if the member sends more than this while the candidate decides. */
-    private static final int DEFERRED_BYTES_MAX = 256 << 10;
-
     /** The phase of the member connection. */
     private enum Phase {
         /** Waiting for the client's connect request. */
@@ -46,6 +41,7 @@ public final class SessionRelay<M> {
     private final @Nullable ForwardedClient client;
     private final SessionStream stream;
     private final MemberSearch<M> search;
+    private final DeferredInput deferred = new DeferredInput();
 
     private @Nullable SessionHandshake handshake;
     private long lastClientMillis;
@@ -62,11 +58,6 @@ public final class SessionRelay<M> {
 
     /** Whether a CLOSE is no reason to give up: the member is leaving, or may be fenced by an attempt of this relay. */
     private boolean expectsClose;
-
-    // What the member has done during the step HANDSHAKING.
-    private final Deque<byte[]> deferred = new ArrayDeque<>(0);
-    private long deferredBytes;
-    private boolean deferredClose;
 
     /** @param client the client for which a gateway connects, or {@code null} if the caller is the client */
     public SessionRelay(RelayOptions options, RelayEffects<M> effects, @Nullable ForwardedClient client) {
@@ -194,9 +185,7 @@ public final class SessionRelay<M> {
     }
 
     private void defer(byte[] frame, long now) {
-        deferred.add(frame);
-        deferredBytes += Frames.heapBytes(frame);
-        if (deferredBytes > DEFERRED_BYTES_MAX) {
+        if (!deferred.add(frame)) {
             attemptFailed(MoveCause.REQUESTED, now);
         }
     }
@@ -246,7 +235,7 @@ public final class SessionRelay<M> {
         search.memberClosed();
         if (search.is(Step.HANDSHAKING)) {
             // The candidate's move closes this connection too.
-            deferredClose = true;
+            deferred.markClosed();
             return;
         }
         boolean wasReplaying = phase == Phase.REPLAYING;
@@ -419,8 +408,6 @@ public final class SessionRelay<M> {
             effects.disconnect(move().cause());
         }
         deferred.clear();
-        deferredBytes = 0;
-        deferredClose = false;
         member = search.candidate();
         phase = next;
         readPaused = false;
@@ -439,7 +426,7 @@ public final class SessionRelay<M> {
 
     /** Handles a response that ends the session's connection, unless the member still has the session. */
     private void rejected(CloseCause cause, String reason, long now) {
-        if (hasMember() && !deferredClose) {
+        if (hasMember() && !deferred.isClosed()) {
             move().refused(search.candidate(), reason, true, now);
             attemptFailed(MoveCause.REFUSED, now);
         } else {
@@ -458,11 +445,9 @@ public final class SessionRelay<M> {
         if (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED) {
             stay();
         }
-        boolean closed = deferredClose;
-        deferredClose = false;
-        deferredBytes = 0;
-        while (!deferred.isEmpty()) {
-            memberFrame(deferred.remove(), now);
+        boolean closed = deferred.takeClosed();
+        for (byte[] frame = deferred.poll(); frame != null; frame = deferred.poll()) {
+            memberFrame(frame, now);
         }
         if (closed) {
             memberClosed(now);
@@ -573,7 +558,7 @@ public final class SessionRelay<M> {
 
     /** Returns the memory of the frames that wait for the member or the client. The caller bounds it by not reading from the client. */
     public long requestBytes() {
-        return stream.requests().bytes() + deferredBytes;
+        return stream.requests().bytes() + deferred.bytes();
     }
 
     /** Returns the memory of the watches and credentials, which {@link RelayOptions#retainedBytesMax} bounds. */

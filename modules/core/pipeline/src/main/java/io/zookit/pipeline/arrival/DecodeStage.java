@@ -138,7 +138,11 @@ public final class DecodeStage {
                 return false;
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
-                return true;
+                // On the heap, the rest of a large write would take the memory of the one that is in progress.
+                return !needsReservation
+                        || bytes.isDirect()
+                        || bytes.remaining() < LENGTH_BYTES + HEADER_BYTES
+                        || hasPermit(connection, bytes, length);
             }
             if (!hasMemory(connection, length) || (needsReservation && !hasPermit(connection, bytes, length))) {
                 return false;
@@ -216,7 +220,7 @@ public final class DecodeStage {
         return refuse(connection, "a request of " + length + " bytes");
     }
 
-    /** Returns whether a complete frame has the {@link LargeWritePermit}, or needs none. Otherwise pauses or closes its connection. */
+    /** Returns whether a frame has the {@link LargeWritePermit}, or needs none. Otherwise pauses or closes its connection. */
     private boolean hasPermit(ClientConnection connection, ByteBuffer bytes, int length) {
         boolean needsPermit = !role.isStandalone()
                 && memory.isLargeWrite(length)
@@ -224,7 +228,7 @@ public final class DecodeStage {
                 && operations.find(opcode(bytes)) instanceof WriteOperation;
         // The writes ahead of this one may have used up the free memory.
         return !needsPermit
-                || (paused.largeWrites().admits(connection, length)
+                || (paused.largeWrites().admits(connection, length, bytes.remaining() < LENGTH_BYTES + length)
                         && fits(
                                 connection,
                                 length,

@@ -13,8 +13,8 @@ import java.nio.ByteBuffer;
  * Runs the writes that need much of the free memory one at a time in the whole ensemble. Every member holds copies of each write, and the leader
  * cannot stop reading from its learners, so the limits of each member alone would not protect the heaps.
  *
- * <p>A write waits in the transport's buffer until the leader's {@link LargeWriteArbiter} has granted the permit. Its frame is complete by
- * then, so a slow sender delays nobody. The permit only protects memory: if it expires, or the leader has no arbiter, writes are still correct.
+ * <p>A write waits in the transport's buffer until the leader's {@link LargeWriteArbiter} has granted the permit. In direct memory, its frame is
+ * complete by then, so a slow sender delays nobody. A frame on the heap needs the permit to arrive. The permit only protects memory: if it expires, or the leader has no arbiter, writes are still correct.
  *
  * <p>A request holds the server id, the length of the write (0 to release the permit), and whether the write is in progress. The response
  * is the largest length for which the leader has memory, or 0 if the member must wait.
@@ -26,8 +26,8 @@ public final class LargeWritePermit implements TimedTask {
     private static final int REQUEST_BYTES = Long.BYTES + Integer.BYTES + 1;
     private static final int POLL_MILLIS = 20;
 
-    /** A write gives up the permit after this time if its client is not reading, which delays the response. */
-    private static final int UNREAD_MILLIS_MAX = 2_000;
+    /** A write gives up the permit after this time if its client is still sending it, or is not reading. */
+    private static final int CLIENT_MILLIS_MAX = 2_000;
 
     private static final int HOLD_MILLIS_MAX = 60_000;
 
@@ -127,7 +127,7 @@ public final class LargeWritePermit implements TimedTask {
 
     private boolean isFinished(long nowMillis) {
         return !queue.isInProgress()
-                || nowMillis - holdStartMillis >= (queue.waitsForClient() ? UNREAD_MILLIS_MAX : HOLD_MILLIS_MAX);
+                || nowMillis - holdStartMillis >= (queue.waitsForClient() ? CLIENT_MILLIS_MAX : HOLD_MILLIS_MAX);
     }
 
     private boolean hasArbiter() {

@@ -14,14 +14,20 @@ final class LargeWriteQueue {
     private volatile boolean hasWaiters;
     private @Nullable ClientConnection admitted;
     private int admittedLength;
+    private boolean admittedIsArriving;
     private volatile long leaderBytesMax;
 
     /** The sum of the admitted connection's charges, up to and including its large write. */
     private long chargedBytes;
 
-    /** Returns whether a connection may decode its large write now. Otherwise pauses it until {@link #admitNext} returns it. */
-    synchronized boolean admits(ClientConnection connection, int length) {
+    /**
+     * Returns whether a connection may continue with its large write now. Otherwise pauses it until {@link #admitNext} returns it.
+     *
+     * @param isArriving whether the frame is still incomplete
+     */
+    synchronized boolean admits(ClientConnection connection, int length, boolean isArriving) {
         if (connection == admitted && chargedBytes == NOT_DECODED) {
+            admittedIsArriving = isArriving;
             return true;
         }
         connection.input().paused(true);
@@ -54,6 +60,7 @@ final class LargeWriteQueue {
     synchronized @Nullable ClientConnection admitNext(long bytesMax) {
         leaderBytesMax = bytesMax;
         admittedLength = length();
+        admittedIsArriving = false;
         admitted = waiting.isEmpty() ? null : waiting.keySet().iterator().next();
         chargedBytes = NOT_DECODED;
         if (admitted != null) {
@@ -82,9 +89,9 @@ final class LargeWriteQueue {
         return leaderBytesMax;
     }
 
-    /** Returns whether the client of the admitted write has unread output. */
+    /** Returns whether the client of the admitted write has yet to send the rest of it, or has unread output. */
     synchronized boolean waitsForClient() {
-        return admitted != null && admitted.transport().pendingBytes() > 0;
+        return admitted != null && (admittedIsArriving || admitted.transport().pendingBytes() > 0);
     }
 
     synchronized void endAdmission() {
