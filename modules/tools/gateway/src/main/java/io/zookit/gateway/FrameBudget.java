@@ -4,7 +4,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Admits the frames of all sessions by their announced lengths, before they are read. A session's requests may take as much as is still unused, so
- * one session gets half of the limit, and the largest are paused first.
+ * one session gets half of the limit, and the largest are paused first. A request that stops arriving gives up its reservation, so that a stalled
+ * client delays nobody. The transport limits the bytes that have arrived.
  */
 final class FrameBudget {
     /** A session may exceed its share by this much, so that its pings are still read. */
@@ -14,6 +15,12 @@ final class FrameBudget {
 
     /** A response up to this length is always collected. */
     private static final int SHORT_RESPONSE_BYTES = 8 << 10;
+
+    /** A request keeps its reservation while this many bytes arrive within each {@link #STALL_MILLIS}. */
+    static final int PROGRESS_BYTES = 16 << 10;
+
+    static final int STALL_MILLIS = 500;
+    private static final long UNCHECKED = Long.MAX_VALUE;
 
     private final LongSupplier freeBytes;
     private long requestBytes;
@@ -30,6 +37,38 @@ final class FrameBudget {
         private long arrivingBytes;
         private long overdraftBytes;
         private long collectedBytes;
+
+        // The progress of the arriving request.
+        private long progressBytes;
+        private long stallMillis = UNCHECKED;
+        private boolean stalled;
+
+        /** Like {@link #admitsRequest(long)}, for a request of which some bytes have arrived. */
+        boolean admitsRequest(long length, long receivedBytes) {
+            if (receivedBytes >= length || receivedBytes - progressBytes >= PROGRESS_BYTES) {
+                progressed(receivedBytes);
+            }
+            return stalled || admitsRequest(length);
+        }
+
+        private void progressed(long receivedBytes) {
+            progressBytes = receivedBytes;
+            stallMillis = UNCHECKED;
+            stalled = false;
+        }
+
+        /** Releases the reservation of a request that has stopped arriving. Call this regularly. */
+        void checkProgress(long nowMillis) {
+            if (arrivingBytes == 0) {
+                return;
+            }
+            stallMillis = Math.min(stallMillis, nowMillis + STALL_MILLIS);
+            if (nowMillis >= stallMillis) {
+                requestBytes -= arrivingBytes;
+                arrivingBytes = 0;
+                stalled = true;
+            }
+        }
 
         /** Returns whether the next request may be read. It then stays admitted until {@link #requestArrived}. */
         boolean admitsRequest(long length) {
@@ -51,6 +90,7 @@ final class FrameBudget {
         void requestArrived() {
             pendingBytes += arrivingBytes;
             arrivingBytes = 0;
+            progressed(0);
         }
 
         /** Sets the memory of the requests that have arrived and have no response yet. */

@@ -86,7 +86,8 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     }
 
     private boolean admits(ByteBuffer bytes) {
-        if (bytes.remaining() >= Integer.BYTES && !share.admitsRequest(length(bytes))) {
+        if (bytes.remaining() >= Integer.BYTES
+                && !share.admitsRequest(length(bytes), bytes.remaining() - Integer.BYTES)) {
             unreadLength = length(bytes);
         }
         return unreadLength < 0;
@@ -195,6 +196,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void tick(long dueMillis) {
+        share.checkProgress(dueMillis);
         if (hasUnreadRequest() && !client.isGone()) {
             relay.clientWaiting(gateway.nowMillis());
         }

@@ -38,6 +38,28 @@ class FrameBudgetTest {
     }
 
     @Test
+    void onlyARequestThatKeepsArrivingKeepsItsReservation() {
+        FrameBudget.Share slow = budget.new Share();
+        FrameBudget.Share waiting = budget.new Share();
+        long received = 0;
+        long now = 0;
+        for (int i = 0; i < 10; i++, received += FrameBudget.PROGRESS_BYTES, now += FrameBudget.STALL_MILLIS) {
+            assertTrue(slow.admitsRequest(20 * MEGABYTE, received));
+            slow.checkProgress(now);
+            slow.checkProgress(now + FrameBudget.STALL_MILLIS - 1);
+            assertFalse(waiting.admitsRequest(20 * MEGABYTE));
+        }
+
+        slow.checkProgress(now);
+
+        assertTrue(slow.admitsRequest(20 * MEGABYTE, received - 1), "a few more bytes need no reservation");
+        assertTrue(waiting.admitsRequest(20 * MEGABYTE));
+        assertFalse(slow.admitsRequest(20 * MEGABYTE, received));
+        waiting.release();
+        assertTrue(slow.admitsRequest(20 * MEGABYTE, received));
+    }
+
+    @Test
     void responsesAreCollectedWhileTheyFit() {
         FrameBudget.Share first = budget.new Share();
         FrameBudget.Share second = budget.new Share();
