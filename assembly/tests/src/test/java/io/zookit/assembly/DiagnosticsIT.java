@@ -136,21 +136,23 @@ class DiagnosticsIT {
 
     @Test
     void aSubtreeIsUndeletedFromTheHistoryOfAnotherMember() throws Exception {
+        // Member 3 has the storage files, which keeps nothing from before a reclaim.
+        ensemble.set("THIRD", ensemble.address(3));
         byte[] value = new byte[600_000];
         new Random(1).nextBytes(value);
         try (Client client = ensemble.connect(ensemble.address(1))) {
             client.zk().create("/shop/lost", value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.zk().delete("/shop/lost", -1);
-            run("zkTool.sh purge --server $SERVERS --member 1 --reclaim").expect(0, "server 1 left: snapshots");
-            ensemble.shell("zkTool.sh undelete /shop/lost --server $SERVERS --member 1 --yes")
+            run("zkTool.sh purge --server $THIRD --member 3 --reclaim").expect(0, "server 3 left: snapshots");
+            ensemble.shell("zkTool.sh undelete /shop/lost --server $THIRD --member 3 --yes")
                     .expect(1, "No client deleted /shop/lost");
 
-            run("zkTool.sh undelete /shop/lost --server $SERVERS --yes")
+            run("zkTool.sh undelete /shop/lost --server $THIRD --yes")
                     .expect(0, "Reading the history of server", "1 znodes created");
 
             assertArrayEquals(value, client.zk().getData("/shop/lost", false, null));
         }
-        run("grep -rh operation=readHistory $ZOO_LOG_DIR").expect(0, "znode=/shop/lost");
+        ensemble.run("grep -rh operation=readHistory $ZOO_LOG_DIR", 3).expect(0, "znode=/shop/lost");
         ensemble.shell("zkTool.sh purge --server $SERVERS --reclaim").expect(2, "Add --yes");
         run("zkTool.sh purge --server $SERVERS").expect(0, "server 1 left", "server 2 left", "server 3 left");
     }

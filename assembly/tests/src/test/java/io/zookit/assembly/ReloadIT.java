@@ -48,8 +48,12 @@ class ReloadIT {
     }
 
     private static boolean mayCreate(Client client) throws Exception {
+        return mayCreate(client, 0);
+    }
+
+    private static boolean mayCreate(Client client, int bytes) throws Exception {
         try {
-            client.zk().create("/n", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+            client.zk().create("/n", new byte[bytes], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
             return true;
         } catch (APIErrorException refused) {
             return false;
@@ -138,8 +142,7 @@ class ReloadIT {
             Member dead = ensemble.awaitFollower();
             Path file = leader.configuration();
             try (Client client = Client.connect(leader.connectString())) {
-                client.zk().create("/large", new byte[510_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                Waiting.until(() -> !mayCreate(client), ensemble::text);
+                assertFalse(mayCreate(client, 510_000));
                 dead.kill();
                 List<Member> survivors =
                         ensemble.members().stream().filter(each -> each != dead).toList();
@@ -157,14 +160,14 @@ class ReloadIT {
 
                 tool("reload", "--config", file.toString())
                         .expect(1, "in effect is 500000 bytes, that of server " + dead.id());
-                assertFalse(mayCreate(client));
+                assertFalse(mayCreate(client, 510_000));
 
                 for (Member member : survivors) {
                     set(member.configuration(), "limits.ignoreDisconnectedVoters=true");
                     tool("reload", "--config", member.configuration().toString())
                             .expect(0);
                 }
-                Waiting.until(() -> mayCreate(client), ensemble::text);
+                Waiting.until(() -> mayCreate(client, 510_000), ensemble::text);
             }
         }
     }

@@ -83,6 +83,7 @@ public final class MemoryAccount {
     private volatile long pluginBytesMax;
     private volatile long backlogBytesMax;
     private volatile long freeBytes;
+    private volatile long bytesForOneRequest;
     private long outputBytesMax;
 
     public MemoryAccount(MemoryLimits limits) {
@@ -107,12 +108,16 @@ public final class MemoryAccount {
         MemoryLimits now = limits;
         MemoryBudget budget = now.budget();
         long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
-        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes();
+        long input = inputBytes.get();
+        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - lastingClientBytes() - input;
         long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
         backlogBytesMax =
                 (available - budget.requestReserveBytes() - usedBytes - WRITE_MEMORY_FACTOR * largeWriteBytes) / 8 * 7;
         available = Math.max(floor, available) - forwardedBytes - backlogBytes;
         freeBytes = Math.max(floor / 2, available - pluginBytes.get());
+        // The input is added back here, because a transport thread may have released it by the time it checks its next
+        // frame.
+        bytesForOneRequest = freeBytes + input + budget.replicationBytes();
         pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
         connectionBytesMax = Math.max(budget.clientReserveBytes(), clientBytesMax() - watchBytes - identityBytes);
         requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
@@ -140,12 +145,16 @@ public final class MemoryAccount {
 
     /** Returns the memory of the watches and the connections. */
     public long residentClientBytes() {
-        return watchBytes + connectionBytes.get() + identityBytes + inputBytes.get();
+        return lastingClientBytes() + inputBytes.get();
+    }
+
+    private long lastingClientBytes() {
+        return watchBytes + connectionBytes.get() + identityBytes;
     }
 
     /** Returns by how much the watches and connections exceed what the data leaves; 0 or less if they fit. */
     public long residentExcessBytes() {
-        return residentClientBytes() - inputBytes.get() - clientBytesMax();
+        return lastingClientBytes() - clientBytesMax();
     }
 
     /** Returns all memory that is charged to clients. */
@@ -254,7 +263,7 @@ public final class MemoryAccount {
     /** Returns the length of the largest frame that the server can process now. */
     public long frameBytesMax() {
         return Math.max(
-                FRAME_BYTES_MIN, Math.min(bytesForOneRequest() / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
+                FRAME_BYTES_MIN, Math.min(bytesForOneRequest / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
     }
 
     /** Returns whether a heap might not hold writes of this length from all members of an ensemble at once. */
@@ -264,11 +273,7 @@ public final class MemoryAccount {
 
     /** Returns whether a frame still fits together with the objects into which it expands, such as the operations of a multi. */
     public boolean fitsDecoded(int length, long objectBytes) {
-        return length <= FRAME_BYTES_MIN || (long) WRITE_COPIES * length + objectBytes <= bytesForOneRequest();
-    }
-
-    private long bytesForOneRequest() {
-        return freeBytes + inputBytes.get() + budget().replicationBytes();
+        return length <= FRAME_BYTES_MIN || (long) WRITE_COPIES * length + objectBytes <= bytesForOneRequest;
     }
 
     /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */

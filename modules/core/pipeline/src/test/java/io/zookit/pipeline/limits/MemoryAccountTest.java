@@ -39,6 +39,19 @@ class MemoryAccountTest {
     }
 
     @Test
+    void aFrameOnTheHeapDoesNotLowerTheLimitForItselfOrTheNext() {
+        long idleBytes = memory.frameBytesMax();
+        ConnectionMemory sender = new ConnectionMemory();
+
+        memory.chargeInput(sender, (int) idleBytes);
+        memory.update(0, 0);
+        assertEquals(idleBytes, memory.frameBytesMax());
+
+        memory.chargeInput(sender, 0);
+        assertEquals(idleBytes, memory.frameBytesMax());
+    }
+
+    @Test
     void longIdentitiesAreRefusedButOrdinaryOnesAreNot() {
         int admitted = 0;
         while (memory.chargeIdentities(new ConnectionMemory(), 2 * MEGABYTE)) {
