@@ -84,6 +84,9 @@ backup:
   servers: ""
   # Environment variables of zkTool.sh. ZK_SERVER_HEAP is its heap in MB, by default half of the servers' heap.
   env: {}
+  # Additional volumes of the job, mounted in both of its containers. The job does not get the servers' extraVolumes.
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # The pods of the size check and of backups. They use the servers' nodeSelector, tolerations, node affinity and priority class.
 jobs:
@@ -114,6 +117,9 @@ terminationGracePeriodSeconds: 120
 
 # More variables of the container, such as SERVER_JVMFLAGS; one that the chart has too counts as it is here.
 env: {}
+# Additional volumes of the servers, such as a Secret with encryption keys or a JAAS file, in the syntax of a pod specification.
+extraVolumes: []
+extraVolumeMounts: []
 podAnnotations: {}
 podLabels: {}
 podSecurityContext:

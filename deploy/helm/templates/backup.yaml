@@ -65,6 +65,9 @@ spec:
                 {{- if $tls.secret }}
                 - {name: tls-clients, mountPath: /tls/clients}
                 {{- end }}
+                {{- with $backup.extraVolumeMounts }}
+                {{- toYaml . | nindent 16 }}
+                {{- end }}
           containers:
             - name: store
               {{- if $backup.existingClaim }}
@@ -88,6 +91,9 @@ spec:
                 {{- if $backup.existingClaim }}
                 - {name: backups, mountPath: /backups}
                 {{- end }}
+                {{- with $backup.extraVolumeMounts }}
+                {{- toYaml . | nindent 16 }}
+                {{- end }}
           volumes:
             - name: scripts
               configMap:
@@ -104,5 +110,8 @@ spec:
               secret:
                 secretName: {{ . | quote }}
                 defaultMode: 0440
+            {{- end }}
+            {{- with $backup.extraVolumes }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
 {{- end }}

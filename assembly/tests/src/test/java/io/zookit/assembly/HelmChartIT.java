@@ -81,6 +81,7 @@ class HelmChartIT {
                 "backup.enabled=true",
                 "session.secret=a,config.session\\.secretFile=/b",
                 "backup.keep=0",
+                "extraVolumeMounts[0].name=without-path",
                 "backup.rclone.destination=/tmp/lost-with-the-pod",
                 "backup.enabled=true,backup.existingClaim=a,backup.rclone.destination=b:c",
                 "heap=1025",
@@ -119,6 +120,31 @@ class HelmChartIT {
                 .contains(Map.of("name", "session", "mountPath", "/session")));
         assertTrue(Chart.list(pod(chart), "volumes")
                 .contains(Map.of("name", "session", "secret", Map.of("secretName", "shared", "defaultMode", 0440))));
+    }
+
+    @Test
+    void serversAndTheBackupJobGetTheirOwnExtraVolumes() throws Exception {
+        Path values = Files.writeString(directory.resolve("values.yaml"), """
+                extraVolumes: [{name: keys, secret: {secretName: keys, defaultMode: 0440}}]
+                extraVolumeMounts: [{name: keys, mountPath: /keys}]
+                backup:
+                  enabled: true
+                  existingClaim: backups
+                  extraVolumes: [{name: ca, configMap: {name: ca}}]
+                  extraVolumeMounts: [{name: ca, mountPath: /ca}]
+                """);
+        Chart chart = Chart.render(directory, "--values", values.toString());
+        Map<String, Object> keys = Map.of("name", "keys", "secret", Map.of("secretName", "keys", "defaultMode", 0440));
+        assertTrue(Chart.list(pod(chart), "volumes").contains(keys));
+        assertTrue(Chart.list(container(chart), "volumeMounts").contains(Map.of("name", "keys", "mountPath", "/keys")));
+
+        Object job = Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec");
+        assertEquals(
+                List.of("scripts", "tmp", "backups", "ca"),
+                Chart.list(job, "volumes").stream().map(volume -> volume.get("name")).toList());
+        for (String step : List.of("initContainers", "containers")) {
+            assertTrue(Chart.list(job, step, 0, "volumeMounts").contains(Map.of("name", "ca", "mountPath", "/ca")));
+        }
     }
 
     @Test
