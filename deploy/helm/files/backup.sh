@@ -21,8 +21,16 @@ volume_put() {
 volume_list() { ls "$target"; }
 volume_delete() { rm "$target$1"; }
 
-# rclone makes a file visible only when it is complete.
-rclone_put() { rclone copyto "$staged" "$target$1"; }
+# rclone makes a file visible only when it is complete. By default it first tries to create the bucket, which most keys may not do. That step is kept
+# only for a destination that does not exist (exit code 3). Any other failure of the listing is reported by the commands that follow.
+rclone_put() {
+  listed=0
+  rclone_list > /dev/null 2>&1 || listed=$?
+  if [ "$listed" != 3 ]; then
+    export RCLONE_S3_NO_CHECK_BUCKET="${RCLONE_S3_NO_CHECK_BUCKET:-true}" RCLONE_GCS_NO_CHECK_BUCKET="${RCLONE_GCS_NO_CHECK_BUCKET:-true}"
+  fi
+  rclone copyto "$staged" "$target$1"
+}
 rclone_list() { rclone lsf --files-only "$target"; }
 rclone_delete() { rclone deletefile "$target$1"; }
 

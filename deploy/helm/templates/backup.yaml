@@ -74,7 +74,7 @@ spec:
               image: {{ include "zookit.image" . | quote }}
               command: [sh, /scripts/backup.sh, volume, /backups]
               {{- else }}
-              image: {{ default "docker.io/rclone/rclone:1.73.3" $rclone.image | quote }}
+              image: {{ default "docker.io/rclone/rclone:1.76.0" $rclone.image | quote }}
               command: [sh, /scripts/backup.sh, rclone, {{ $rclone.destination | quote }}]
               envFrom:
                 - secretRef:
