@@ -40,7 +40,7 @@ tls:
   servers:
     secret: ""
 
-# The password of the user super, in a Secret, by its key. Without one only the pods themselves can change the members.
+# The password of the user super: UTF-8 text in a Secret, by its key. Without one only the pods themselves can change the members.
 superuser:
   secret: ""
   key: password

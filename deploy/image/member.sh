@@ -106,6 +106,22 @@ restore() {
   exec "$bin/zkTool.sh" restore - "$server" "$@"
 }
 
+# Prints ZOO_SUPER_PASSWORD without what editors add to the file of a Secret: a byte order mark and final line breaks. The chart's backup.sh reads
+# it by the same rule. If nothing remains, prints a random password, so that the superuser never has an empty one.
+super_password() {
+  local LC_ALL=C password="${ZOO_SUPER_PASSWORD:-}"
+  password="${password#$'\357\273\277'}"
+  while [[ "$password" == *[$'\r\n'] ]]; do
+    password="${password%?}"
+  done
+  if [ -n "$password" ]; then
+    printf '%s' "$password"
+  else
+    [ -z "${ZOO_SUPER_PASSWORD:-}" ] || echo "ZOO_SUPER_PASSWORD is an empty line; using a random password. Put a password into the Secret" >&2
+    head -c 24 /dev/urandom | base64
+  fi
+}
+
 hash_of() {
   printf '%b' "$(printf '%s' "$1" | sha1sum | cut -d ' ' -f 1 | sed 's/../\\x&/g')" | base64
 }
@@ -136,11 +152,7 @@ start() {
   umask 077
   refuse_another_place
   mkdir -p "$ZOOCFGDIR" "$data"
-  if [ -n "${ZOO_SUPER_PASSWORD:-}" ]; then
-    printf '%s' "$ZOO_SUPER_PASSWORD" > "$password_file"
-  else
-    head -c 24 /dev/urandom | base64 > "$password_file"
-  fi
+  super_password > "$password_file"
   await_others
   write_configuration > "$ZOOCFGDIR/zoo.cfg"
   if [ ! -f "$data/myid" ]; then

@@ -1,7 +1,7 @@
 #!/bin/sh
 # The two steps of the backup job. They run in different images, so this script uses only POSIX sh.
 #
-#   backup.sh take SERVERS            writes a backup to $TMPDIR, and verifies it
+#   backup.sh take SERVERS            writes a backup to $TMPDIR, and verifies it; logs in with $ZK_AUTH, or else with $ZOO_SUPER_PASSWORD
 #   backup.sh volume DIRECTORY        stores that backup in a directory
 #   backup.sh rclone REMOTE:PATH      stores it with rclone
 #
@@ -9,6 +9,43 @@
 set -eu
 export LC_ALL=C
 staged="${TMPDIR:-/tmp}/backup.zkb"
+
+carriage_return="$(printf '\r')"
+byte_order_mark="$(printf '\357\273\277')"
+
+# Removes what editors add to the file of a Secret from an exported variable: a byte order mark and final line breaks. member.sh reads the
+# superuser's password by the same rule.
+trim_secret() {
+  eval "value=\${$1:-}"
+  value="${value#"$byte_order_mark"}"
+  while :; do
+    case "$value" in
+      *"$carriage_return" | *"
+") value="${value%?}" ;;
+      *) break ;;
+    esac
+  done
+  export "$1=$value"
+}
+
+trim_remote_settings() {
+  for variable in $(awk 'BEGIN { for (name in ENVIRON) if (name ~ /^(RCLONE|AWS|AZURE|GOOGLE|OS)_[A-Za-z0-9_]+$/) print name }'); do
+    trim_secret "$variable"
+  done
+}
+
+take() {
+  trim_secret ZOO_SUPER_PASSWORD
+  if [ -z "${ZK_AUTH+set}" ] && [ -n "$ZOO_SUPER_PASSWORD" ]; then
+    export ZK_AUTH="digest:super:$ZOO_SUPER_PASSWORD"
+  fi
+  # "kubectl create secret tls" and public CAs provide no ca.crt. The servers present the certificate of this Secret, so trust that one.
+  if [ -n "${BACKUP_TLS_DIRECTORY:-}" ] && [ ! -s "$BACKUP_TLS_DIRECTORY/ca.crt" ]; then
+    export CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:-} -Dzookeeper.ssl.trustStore.location=$BACKUP_TLS_DIRECTORY/tls.crt"
+  fi
+  zkTool.sh backup "$1" "$staged"
+  zkTool.sh verify "$staged"
+}
 
 volume_put() {
   rm -f "$target$BACKUP_PREFIX.part"
@@ -52,11 +89,12 @@ store() {
 }
 
 case "$#:${1:-}" in
-  2:take)
-    zkTool.sh backup "$2" "$staged"
-    zkTool.sh verify "$staged"
+  2:take) take "$2" ;;
+  2:volume) store "$@" ;;
+  2:rclone)
+    trim_remote_settings
+    store "$@"
     ;;
-  2:volume | 2:rclone) store "$@" ;;
   *)
     echo "Usage: $0 {take SERVERS|volume DIRECTORY|rclone REMOTE:PATH}" >&2
     exit 2

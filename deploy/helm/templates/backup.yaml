@@ -14,10 +14,12 @@
 {{- if $tls.secret }}
 {{- $port = $tls.port }}
 {{- $_ := set $env "CLIENT_JVMFLAGS" "-Dzookeeper.client.secure=true -Dzookeeper.ssl.keyStore.location=/tls/clients -Dzookeeper.ssl.trustStore.location=/tls/clients" }}
+{{- if not (hasKey (default dict $backup.env) "CLIENT_JVMFLAGS") }}
+{{- $_ := set $env "BACKUP_TLS_DIRECTORY" "/tls/clients" }}
 {{- end }}
-{{- if .Values.superuser.secret }}
-{{- $_ := set $env "ZK_AUTH" "digest:super:$(ZOO_SUPER_PASSWORD)" }}
 {{- end }}
+{{- /* As on the servers, a password in env takes precedence over the Secret. */}}
+{{- $env = merge $env (pick (default dict .Values.env) "ZOO_SUPER_PASSWORD") }}
 {{- range $key, $value := $backup.env }}
 {{- $_ := set $env $key $value }}
 {{- end }}
@@ -54,7 +56,9 @@ spec:
               command: [sh, /scripts/backup.sh, take, {{ default (printf "%s.%s.svc:%d" $release .Release.Namespace (int $port)) $backup.servers | quote }}]
               {{- include "zookit.jobContainer" . | nindent 14 }}
               env:
+                {{- if not (hasKey $env "ZOO_SUPER_PASSWORD") }}
                 {{- include "zookit.superPassword" . | nindent 16 }}
+                {{- end }}
                 {{- range $key, $value := $env }}
                 - name: {{ $key | quote }}
                   value: {{ include "zookit.text" $value | quote }}
