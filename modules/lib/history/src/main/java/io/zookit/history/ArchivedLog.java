@@ -1,15 +1,21 @@
 package io.zookit.history;
 
+import io.zookit.history.DecodableRecords.Skipped;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +41,9 @@ final class ArchivedLog {
     private final List<SegmentSummary.Run> runs = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
+    /** The records that cannot be decoded, by their last zxid. */
+    private final NavigableMap<Long, Skipped> skipped = new TreeMap<>();
+
     /** Reads the summary of every segment, and builds the missing indexes. Records after {@code zxidMax} are ignored. */
     ArchivedLog(StorageArchive archive, @Nullable IndexDirectory indexes, long zxidMax, Runnable checkpoint) {
         this.archive = archive;
@@ -52,7 +61,10 @@ final class ArchivedLog {
             for (SegmentSummary.Run run : entry.summary().runs()) {
                 // After a corrupt segment, mark this range of zxids as preceded by a gap. The unreadable records may
                 // have been the last ones of an epoch, and the zxids alone would not reveal that they are missing.
-                runs.add(afterCorruption ? new SegmentSummary.Run(run.first(), run.last(), run.first() - 1) : run);
+                runs.add(
+                        afterCorruption
+                                ? new SegmentSummary.Run(run.first(), run.last(), run.first() - 1)
+                                : afterSkipped(run));
                 afterCorruption = false;
             }
             String corruption = entry.summary().corruption();
@@ -68,14 +80,39 @@ final class ArchivedLog {
         }
     }
 
+    /** Makes skipped records the predecessors of a run, so that they are a gap even at the end of an epoch. */
+    private SegmentSummary.Run afterSkipped(SegmentSummary.Run run) {
+        Long last = skipped.lowerKey(run.first());
+        return last == null || last <= run.previous() ? run : new SegmentSummary.Run(run.first(), run.last(), last);
+    }
+
+    /** Records what a reader has skipped, and merges it with the previous range if no readable record lies between. */
+    private void addSkipped(List<Skipped> ranges, Segment segment) {
+        for (Skipped range : ranges) {
+            Map.Entry<Long, Skipped> before = skipped.lastEntry();
+            boolean continues = before != null
+                    && range.firstZxid() == segment.firstZxid()
+                    && (runs.isEmpty() || runs.get(runs.size() - 1).last() < before.getKey());
+            Skipped start = before != null && continues ? before.getValue() : range;
+            skipped.remove(start.lastZxid());
+            skipped.put(range.lastZxid(), new Skipped(start.firstZxid(), range.lastZxid(), start.reason()));
+        }
+    }
+
     private Entry summarize(Segment segment, boolean closed, long zxidMax) {
         try (SegmentIndex index = closed ? index(segment) : null) {
             if (index != null) {
                 return new Entry(segment, index.summary(), true);
             }
         }
-        try (SegmentReader reader = open(segment)) {
-            return new Entry(segment, SegmentSummary.read(reader, zxidMax, checkpoint), false);
+        try (DecodableRecords reader = open(segment)) {
+            SegmentSummary summary = SegmentSummary.read(reader, zxidMax, checkpoint);
+            addSkipped(
+                    reader.skipped().stream()
+                            .filter(range -> range.firstZxid() <= zxidMax)
+                            .toList(),
+                    segment);
+            return new Entry(segment, summary, false);
         } catch (CorruptStorageException corrupt) {
             return new Entry(segment, new SegmentSummary(List.of(), 0, 0, corrupt.getMessage()), false);
         }
@@ -85,8 +122,9 @@ final class ArchivedLog {
         return indexes == null ? null : indexes.open(archive, segment, checkpoint);
     }
 
-    private SegmentReader open(Segment segment) {
-        return archive.read(segment).orElseThrow(() -> new ChangedException(segment.firstZxid()));
+    private DecodableRecords open(Segment segment) {
+        return new DecodableRecords(
+                archive.read(segment).orElseThrow(() -> new ChangedException(segment.firstZxid())), checkpoint);
     }
 
     /** Returns all ranges of consecutive zxids, oldest first. */
@@ -94,9 +132,21 @@ final class ArchivedLog {
         return runs;
     }
 
-    /** Returns a message for each corrupt segment. An incomplete record at the end of the log is normal. */
+    /**
+     * Returns a message for each corrupt segment, and for each range of records that cannot be decoded. An incomplete
+     * record at the end of the log is normal.
+     */
     List<String> warnings() {
-        return warnings;
+        return Stream.concat(warnings.stream(), skipped.values().stream().map(Skipped::warning))
+                .toList();
+    }
+
+    /** Fails if a record after a zxid cannot be decoded. */
+    void requireDecodableAfter(long zxid) {
+        Map.Entry<Long, Skipped> later = skipped.higherEntry(zxid);
+        if (later != null) {
+            throw new StorageException(later.getValue().reason(), null);
+        }
     }
 
     /** Returns the time of the last record, or -1 if the log is empty. */

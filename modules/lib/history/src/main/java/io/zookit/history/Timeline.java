@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reconstructs past states of the znode tree from the snapshots and the transaction log, and determines the zxids for
  * which that is possible. These zxids form one or more contiguous ranges, called <em>spans</em>. There is more than one
- * if the log has a gap, because the server received a snapshot from its leader or lost a file.
+ * if the log has a gap, because the server received a snapshot from its leader, lost a file, or cannot decode old records.
  */
 final class Timeline {
     /** The digest of a tree with only the built-in znodes. */
@@ -76,6 +76,8 @@ final class Timeline {
             spans.add(new Span(new TreeSet<>(within), last));
             within.clear();
         }
+        // Otherwise an earlier state would pass for the current one.
+        log.requireDecodableAfter(spans.isEmpty() ? 0 : lastZxid());
         if (spans.isEmpty()) {
             throw new HistoryException(
                     HistoryException.Reason.NOT_FOUND,

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Writes transactions to an open storage and to the server's tree, which is the reference for what the history must show. */
@@ -57,8 +58,13 @@ final class RecordedLog implements AutoCloseable {
     private boolean rollPending;
 
     RecordedLog(String storageId, Path directory) {
+        this(storageId, directory, UnaryOperator.identity());
+    }
+
+    /** @param layer wraps the unopened storage */
+    RecordedLog(String storageId, Path directory, UnaryOperator<Storage> layer) {
         this.directory = directory;
-        storage = load(storageId);
+        storage = layer.apply(load(storageId));
         storage.open();
     }
 

@@ -19,7 +19,8 @@ public interface StorageArchive {
 
     /**
      * A cursor over the records of one segment. {@link #next} throws {@link CorruptStorageException} even for a record
-     * that is only partly written.
+     * that is only partly written. If a {@link StorageCodec} cannot decode an intact record, for example because its key
+     * is missing, {@link #record} throws a plain {@link StorageException}, and {@link #next} may be called again.
      */
     interface SegmentReader extends LogReader {
         /** Returns the zxid of the record before this segment, or 0 if it is unknown. */

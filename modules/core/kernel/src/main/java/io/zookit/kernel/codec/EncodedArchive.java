@@ -1,12 +1,14 @@
 package io.zookit.kernel.codec;
 
-import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes the archive of a storage. It offers no indexes, because they would hold znode paths that bypass the codec. */
 record EncodedArchive(StorageArchive stored, Coding coding, String codecId) implements StorageArchive {
@@ -40,11 +42,31 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
         return stored.segments();
     }
 
-    private record Records(StorageArchive.SegmentReader stored, LogReader decoded)
-            implements StorageArchive.SegmentReader {
+    /** Reports an intact record that cannot be decoded in {@link #record}, so that callers can continue after it. */
+    private static final class Records implements StorageArchive.SegmentReader {
+        private final StorageArchive.SegmentReader stored;
+        private final EncodedLog.Reader decoded;
+        private @Nullable StorageException undecodable;
+
+        Records(StorageArchive.SegmentReader stored, EncodedLog.Reader decoded) {
+            this.stored = stored;
+            this.decoded = decoded;
+        }
+
         @Override
         public boolean next() {
-            return decoded.next();
+            undecodable = null;
+            if (!stored.next()) {
+                return false;
+            }
+            try {
+                decoded.decode();
+            } catch (CorruptStorageException corrupt) {
+                throw corrupt;
+            } catch (StorageException failure) {
+                undecodable = failure;
+            }
+            return true;
         }
 
         @Override
@@ -54,6 +76,9 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
 
         @Override
         public ByteBuffer record() {
+            if (undecodable != null) {
+                throw undecodable;
+            }
             return decoded.record();
         }
 

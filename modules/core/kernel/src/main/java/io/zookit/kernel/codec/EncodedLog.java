@@ -103,6 +103,12 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
             if (!stored.next()) {
                 return false;
             }
+            decode();
+            return true;
+        }
+
+        /** Decodes the current record of the underlying reader. */
+        void decode() {
             ByteBuffer encoded = stored.record().slice();
             if (encoded.remaining() < HEADER_BYTES) {
                 throw coding.corrupt(unit(), "it has no header", null);
@@ -114,7 +120,6 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
                     .put(header.rewind())
                     .put(body)
                     .flip();
-            return true;
         }
 
         private String unit() {

@@ -3,6 +3,7 @@ package io.zookit.pipeline.snapshot;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
@@ -56,11 +57,18 @@ final class HistoryStart {
     private static long timeOfFirstRecord(StorageArchive archive) {
         try (StorageArchive.SegmentReader reader =
                 archive.segments().stream().findFirst().flatMap(archive::read).orElse(null)) {
-            return reader != null && reader.next()
-                    ? TxnCodec.read(JuteReader.skippingData(reader.record()))
-                            .header()
-                            .timeMillis()
-                    : UNKNOWN;
+            return reader != null && reader.next() ? timeOf(reader) : UNKNOWN;
+        }
+    }
+
+    private static long timeOf(StorageArchive.SegmentReader reader) {
+        try {
+            return TxnCodec.read(JuteReader.skippingData(reader.record()))
+                    .header()
+                    .timeMillis();
+        } catch (StorageException undecodable) {
+            // The history begins later. Queries and zkTool.sh verify report the reason, and purging must continue.
+            return UNKNOWN;
         }
     }
 }
