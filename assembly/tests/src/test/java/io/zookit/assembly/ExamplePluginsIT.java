@@ -226,7 +226,8 @@ class ExamplePluginsIT {
             client.zk().create("/earlier", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         Server.writeConfiguration(home, Server.freePort(), with("encrypted+mapdb"));
-        tool("convert", "mapdb:" + home.resolve("data"), config).expect(0, "the source is not encoded");
+        tool("convert", "mapdb:" + home.resolve("data"), config).expect(0, "without the codec encrypted remains in");
+        tool("check-config", config).expect(0, "remains in " + home.resolve("data/mapdb-1"));
         assertRefused(home, "mapdb", "plugin.storage=encrypted+mapdb");
         try (Server server = Server.start(made, home, with("encrypted+mapdb"))) {
             try (Client client = Client.connect(server)) {

@@ -10,6 +10,7 @@ import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.StorageOwnership;
 import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
+import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
 import java.io.IOException;
@@ -48,6 +49,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
                 attempt(errors, () -> validateData(config, plugins));
                 DataDirectories.outdatedApacheData(config).forEach(text -> errors.add(Problem.warning(text + ".")));
+                UnencodedData.warnings(config).forEach(text -> errors.add(Problem.warning(text + ".")));
                 attempt(errors, () -> ServerIdentity.of(config));
                 attempt(errors, () -> SessionSecret.configured(config));
             }

@@ -20,6 +20,7 @@ import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.server.repair.DirectorySite;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.UnencodedData;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.EnsembleConsensus;
@@ -158,6 +159,7 @@ public final class ZookitServer implements AutoCloseable {
         Storage storage = repair.storage();
         LOG.info("Using the data in {}", storage.location());
         DataDirectories.outdatedApacheData(config).forEach(LOG::warn);
+        UnencodedData.warnings(config).forEach(LOG::warn);
 
         ServerIdentity identity = ServerIdentity.of(config);
         InProcessTransport transport = new InProcessTransport(sockets);

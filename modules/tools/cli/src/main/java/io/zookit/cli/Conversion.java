@@ -1,6 +1,5 @@
 package io.zookit.cli;
 
-import io.zookit.history.IndexDirectory;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.StoredValues;
@@ -8,6 +7,7 @@ import io.zookit.kernel.StoredExtent;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Zxid;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -128,10 +128,8 @@ final class Conversion {
                             + " Switch them to zkTool.sh backup. Once the server runs, make forgotten jobs fail: mv \""
                             + folder + "\" \"" + folder + ".converted\""));
         }
-        if (target.storage().contains("+") && !origin.storage().contains("+")) {
-            out.println("note: the source is not encoded. When you no longer need it, delete " + origin.paths()
-                    + " and " + origin.config().dataDir().resolve(IndexDirectory.NAME));
-        }
+        UnencodedData.warnings(target.config(), List.of(origin.config(), target.config()))
+                .forEach(warning -> out.println("WARNING: " + warning));
         out.flush();
     }
 

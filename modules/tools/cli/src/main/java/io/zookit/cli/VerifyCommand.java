@@ -4,6 +4,7 @@ import io.zookit.integrity.Damage;
 import io.zookit.integrity.Damage.Cost;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.model.Zxid;
+import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
@@ -62,6 +63,7 @@ final class VerifyCommand extends ToolCommand {
             check.storage().ifPresent(this::verifyFiles);
 
             state.ifPresent(loaded -> loaded.remarks().forEach(remark -> out().println("note: " + remark)));
+            UnencodedData.warnings(data.config()).forEach(warning -> out().println("note: " + warning));
             check.findings().forEach(damage -> out().println(
                             (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
             boolean valid = !check.hasLostState() && report(state.orElseThrow());
@@ -125,6 +127,8 @@ final class VerifyCommand extends ToolCommand {
         try (reader) {
             long count = 0;
             while (reader.next()) {
+                // Fails if a codec cannot decode the record.
+                var unused = reader.record();
                 count++;
             }
             return count;

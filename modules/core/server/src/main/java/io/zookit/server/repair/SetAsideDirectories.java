@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  * there, and they stay on their volume, which may be mounted at the data directory.
  */
 public final class SetAsideDirectories {
-    private static final String PREFIX = "data.until-";
+    /** The part of a name that marks a file or directory as set aside. */
+    static final String MARK = ".until-";
+
+    private static final String PREFIX = "data" + MARK;
 
     private final Config config;
 
@@ -36,7 +39,7 @@ public final class SetAsideDirectories {
 
     /** Returns the text that is appended to the name of a file that is set aside. */
     public static String suffix(long nowMillis) {
-        return ".until-"
+        return MARK
                 + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT)
                         .withZone(ZoneOffset.UTC)
                         .format(Instant.ofEpochMilli(nowMillis));
