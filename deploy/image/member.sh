@@ -78,16 +78,38 @@ quorum() {
   echo "$(($1 / 2 + 1)) of $1"
 }
 
+is_enabled() {
+  local value
+  value="$(configured "$1")"
+  [[ "${value,,}" =~ ^(true|yes|on)$ ]]
+}
+
+# Whether clients must authenticate, and can do so with a certificate.
+requires_certificate() {
+  ! is_enabled sessionRequireClientSASLAuth && is_enabled enforce.auth.enabled && [ -n "$(configured ssl.trustStore.location)" ] &&
+    [[ ",$(configured enforce.auth.schemes | tr -d '[:space:]')," == *,x509,* ]]
+}
+
+# The pods and the backup job have no token and no SASL login, so the superuser's password must suffice unless they can use a certificate.
+exempt_superuser() {
+  is_enabled enforce.auth.enabled || is_enabled sessionRequireClientSASLAuth || return 0
+  if [ -z "$(configured enforce.auth.exemptSuperuser)" ] && ! requires_certificate; then
+    echo "enforce.auth.exemptSuperuser=true" >> "$ZOOCFGDIR/zoo.cfg"
+  fi
+}
+
 # Sets server and the environment of zkTool.sh for a connection to this server as the user super; the argument has JVM options. JVMFLAGS is cleared
-# because it holds the server's options. If clients must authenticate, the password alone may not suffice, so the server's certificate is used too.
+# because it holds the server's options. If clients need a certificate, the server's is used too.
 become_super() {
-  local tls="" trusted
+  local tls="" key value
   server="${address:-127.0.0.1}:$port"
-  trusted="$(configured ssl.trustStore.location)"
-  if [ "$(configured enforce.auth.enabled)" = true ] && [ -n "$trusted" ]; then
+  if requires_certificate; then
     server="127.0.0.1:$(configured secureClientPort)"
     tls="-Dzookeeper.client.secure=true -Dzookeeper.ssl.hostnameVerification=false"
-    tls="$tls -Dzookeeper.ssl.keyStore.location=$(configured ssl.keyStore.location) -Dzookeeper.ssl.trustStore.location=$trusted"
+    for key in ssl.{keyStore,trustStore}.{location,type,passwordPath}; do
+      value="$(configured "$key")"
+      [ -z "$value" ] || tls="$tls -Dzookeeper.$key=$value"
+    done
   fi
   ZK_AUTH="digest:super:$(< "$password_file")"
   export ZK_AUTH JVMFLAGS="" CLIENT_JVMFLAGS="$1 $tls ${CLIENT_JVMFLAGS:-}"
@@ -122,8 +144,20 @@ super_password() {
   fi
 }
 
+# Prints the hash of a digest identity, by the algorithm of the server.
 hash_of() {
-  printf '%b' "$(printf '%s' "$1" | sha1sum | cut -d ' ' -f 1 | sed 's/../\\x&/g')" | base64
+  local algorithm program
+  algorithm="$(ZOOCFGDIR="$ZOO_MEMBER_CONFIG" configured DigestAuthenticationProvider.digestAlg)"
+  program="${algorithm//-/}"
+  case "${program,,}" in
+    "" | sha) program=sha1sum ;;
+    md5 | sha1 | sha224 | sha256 | sha384 | sha512) program="${program,,}sum" ;;
+    *)
+      echo "Cannot compute the superuser's digest with $algorithm, so scaling and backups cannot log in. Use SHA-256 or SHA-512" >&2
+      program=sha1sum
+      ;;
+  esac
+  printf '%b' "$(printf '%s' "$1" | "$program" | cut -d ' ' -f 1 | sed 's/../\\x&/g')" | base64 | tr -d '\n'
 }
 
 # How many members there are, this one among them.
@@ -155,6 +189,7 @@ start() {
   super_password > "$password_file"
   await_others
   write_configuration > "$ZOOCFGDIR/zoo.cfg"
+  exempt_superuser
   if [ ! -f "$data/myid" ]; then
     echo "$id" > "$data/myid"
   elif [ "$(tr -d '[:space:]' < "$data/myid")" != "$id" ]; then

@@ -29,7 +29,8 @@ trim_secret() {
 }
 
 trim_remote_settings() {
-  for variable in $(awk 'BEGIN { for (name in ENVIRON) if (name ~ /^(RCLONE|AWS|AZURE|GOOGLE|OS)_[A-Za-z0-9_]+$/) print name }'); do
+  variables="$(awk 'BEGIN { for (name in ENVIRON) if (name ~ /^(RCLONE|AWS|AZURE|GOOGLE|OS)_[A-Za-z0-9_]+$/) print name }')"
+  for variable in $variables; do
     trim_secret "$variable"
   done
 }
@@ -65,6 +66,7 @@ rclone_put() {
   rclone_list > /dev/null 2>&1 || listed=$?
   if [ "$listed" != 3 ]; then
     export RCLONE_S3_NO_CHECK_BUCKET="${RCLONE_S3_NO_CHECK_BUCKET:-true}" RCLONE_GCS_NO_CHECK_BUCKET="${RCLONE_GCS_NO_CHECK_BUCKET:-true}"
+    export RCLONE_OOS_NO_CHECK_BUCKET="${RCLONE_OOS_NO_CHECK_BUCKET:-true}" RCLONE_AZUREBLOB_NO_CHECK_CONTAINER="${RCLONE_AZUREBLOB_NO_CHECK_CONTAINER:-true}"
   fi
   rclone copyto "$staged" "$target$1"
 }

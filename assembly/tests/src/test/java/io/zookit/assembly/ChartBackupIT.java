@@ -27,9 +27,18 @@ class ChartBackupIT {
     @TempDir
     Path directory = Path.of("");
 
+    /** Requires a scheme that the pods cannot use. The password ends like a file from an editor on Windows. */
+    private static final String ENFORCED = ",config.enforce\\.auth\\.enabled=true,config.enforce\\.auth\\.schemes=x509"
+            + ",config.plugin\\.auth=world\\,digest\\,super\\,x509"
+            + ",config.DigestAuthenticationProvider\\.digestAlg=SHA-512"
+            + ",env.ZK_AUTH=digest:super:secret,env.ZOO_SUPER_PASSWORD=secret\r\n";
+
     @ParameterizedTest
     @ValueSource(
-            strings = {"backup.existingClaim=b", "backup.rclone.secret=s,backup.rclone.destination=store:/backups"})
+            strings = {
+                "backup.existingClaim=b" + ENFORCED,
+                "backup.rclone.secret=s,backup.rclone.destination=store:/backups"
+            })
     void onlyAStoredBackupReplacesAnOlderOne(String destination) throws Exception {
         assumeTrue(!destination.contains("rclone") || Chart.program("rclone").isPresent(), "rclone is not installed");
         Chart chart = Chart.render(directory, "--set", "replicas=1,backup.enabled=true,backup.keep=2," + destination);
@@ -72,13 +81,46 @@ class ChartBackupIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAMissingBucketIsCreated(boolean exists) throws Exception {
+        assumeTrue(Chart.program("rclone").isPresent(), "rclone is not installed");
+        Files.writeString(directory.resolve("backup.zkb"), "content");
+        try (S3Bucket bucket = new S3Bucket(exists)) {
+            Map<String, String> variables = Map.of(
+                    "TMPDIR", directory.toString(),
+                    "BACKUP_PREFIX", "prod",
+                    "BACKUP_KEEP", "2",
+                    "AWS_EC2_METADATA_DISABLED", "true",
+                    "RCLONE_CONFIG", "/dev/null",
+                    "RCLONE_CONFIG_STORE_TYPE", "s3",
+                    "RCLONE_CONFIG_STORE_PROVIDER", "Other",
+                    "RCLONE_CONFIG_STORE_ENDPOINT", bucket.endpoint(),
+                    "RCLONE_CONFIG_STORE_ACCESS_KEY_ID", "key\r\n",
+                    "RCLONE_CONFIG_STORE_SECRET_ACCESS_KEY", "secret\n");
+            // rclone cannot combine an inherited CA bundle with its own HTTP transport.
+            List<String> command = List.of(
+                    "env",
+                    "-u",
+                    "AWS_CA_BUNDLE",
+                    "sh",
+                    Chart.FOLDER.resolve("files/backup.sh").toString(),
+                    "rclone",
+                    "store:bucket/zookit");
+            try (Running store = Running.start(directory, variables, command)) {
+                assertEquals(0, store.exitCode(), store::text);
+            }
+            assertEquals(List.of("content"), bucket.contents());
+        }
+    }
+
     private Running run(Hosts hosts, Chart chart, String step) throws Exception {
         Object container = Chart.at(
                 chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec", step, 0);
         Map<String, String> variables = new HashMap<>(Chart.environment(container));
         variables.put("PATH", Distribution.built().directory().resolve("bin") + ":" + System.getenv("PATH"));
         variables.put("TMPDIR", directory.toString());
-        variables.put("RCLONE_CONFIG_STORE_TYPE", "local");
+        variables.put("RCLONE_CONFIG_STORE_TYPE", "local\n");
         List<String> command = ((List<?>) Chart.at(container, "command"))
                 .stream()
                         .map(word -> word.toString()

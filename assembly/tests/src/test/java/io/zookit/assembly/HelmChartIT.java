@@ -138,10 +138,13 @@ class HelmChartIT {
         assertTrue(Chart.list(pod(chart), "volumes").contains(keys));
         assertTrue(Chart.list(container(chart), "volumeMounts").contains(Map.of("name", "keys", "mountPath", "/keys")));
 
-        Object job = Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec");
+        Object job =
+                Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec");
         assertEquals(
                 List.of("scripts", "tmp", "backups", "ca"),
-                Chart.list(job, "volumes").stream().map(volume -> volume.get("name")).toList());
+                Chart.list(job, "volumes").stream()
+                        .map(volume -> volume.get("name"))
+                        .toList());
         for (String step : List.of("initContainers", "containers")) {
             assertTrue(Chart.list(job, step, 0, "volumeMounts").contains(Map.of("name", "ca", "mountPath", "/ca")));
         }

@@ -81,6 +81,12 @@ final class SecurityKeys {
                     "",
                     "The schemes that satisfy enforce.auth.enabled. Other clients get"
                             + " SessionClosedRequireAuthScheme (-124) and are disconnected."),
+            file(
+                    "enforce.auth.exemptSuperuser",
+                    STRICT_SWITCH,
+                    false,
+                    "Lets a superuser satisfy enforce.auth.enabled and sessionRequireClientSASLAuth, whichever"
+                            + " scheme it has authenticated with."),
             prefixed(
                     "sessionRequireClientSASLAuth",
                     STRICT_SWITCH,

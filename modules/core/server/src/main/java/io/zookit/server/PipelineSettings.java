@@ -158,7 +158,7 @@ final class PipelineSettings {
     static Limits limits(Config config) {
         int largeRequestBytes = whole(config, "largeRequestThreshold");
         return new Limits(
-                config.requiredAuthSchemes(),
+                RequiredSchemes.accepted(config),
                 config.enforceQuota(),
                 largeRequestBytes <= 0 ? Limits.SMALL_REQUEST_BYTES : largeRequestBytes,
                 whole(config, "throttled_op_wait_time"),

@@ -4,10 +4,24 @@ import io.zookit.config.Config;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.auth.AuthScheme;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Checks that the authentication schemes required of clients are available. */
+/** Determines the authentication schemes that are required of clients, and checks that they are available. */
 final class RequiredSchemes {
+    /** The scheme of the identity that a superuser is granted. Clients cannot authenticate with it. */
+    private static final String SUPERUSER = "super";
+
     private RequiredSchemes() {}
+
+    /** Returns the schemes of which a client needs one identity, or an empty set if authentication is optional. */
+    static Set<String> accepted(Config config) {
+        Set<String> schemes = new TreeSet<>(config.requiredAuthSchemes());
+        if (!schemes.isEmpty() && config.flag("enforce.auth.exemptSuperuser")) {
+            schemes.add(SUPERUSER);
+        }
+        return schemes;
+    }
 
     /**
      * Rejects a configuration under which no client could ever authenticate.

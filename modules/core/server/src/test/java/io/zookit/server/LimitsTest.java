@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What happens to clients who want more than they may have. */
 class LimitsTest {
@@ -343,13 +345,38 @@ class LimitsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, super:test, 0", "true, super:guess, -124", "false, super:test, -124"})
+    void onlyAnExemptSuperuserNeedsNoRequiredScheme(String exempt, String credentials, int error) {
+        try (TestServer server = TestServer.start(
+                        directory,
+                        "enforce.auth.enabled",
+                        "true",
+                        "enforce.auth.schemes",
+                        "x509",
+                        "plugin.auth",
+                        "world,digest,super,x509",
+                        "enforce.auth.exemptSuperuser",
+                        exempt,
+                        "DigestAuthenticationProvider.superDigest",
+                        "super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
+                RawClient client = RawClient.open(server.address())) {
+            authenticate(client, credentials);
+            assertEquals(error, client.exists("/", false).error());
+        }
+    }
+
     private static void authenticate(RawClient client) {
+        authenticate(client, "alice:secret");
+    }
+
+    private static void authenticate(RawClient client, String credentials) {
         client.send(writer -> {
             writer.writeInt(-4);
             writer.writeInt(OpCode.AUTH.code());
             writer.writeInt(0);
             writer.writeString("digest");
-            writer.writeBuffer("alice:secret".getBytes(StandardCharsets.UTF_8));
+            writer.writeBuffer(credentials.getBytes(StandardCharsets.UTF_8));
         });
         assertEquals(0, client.read().error());
     }
