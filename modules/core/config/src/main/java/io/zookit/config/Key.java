@@ -32,6 +32,7 @@ public record Key(
             "history.",
             "repair.",
             "shadow.",
+            "enforce.auth.exemptSuperuser",
             "snapshot.afterRestart",
             "gateway.",
             "admin.hostNames",
