@@ -1,8 +1,10 @@
 package io.zookit.spi;
 
+import io.zookit.spi.metrics.Health;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -43,6 +45,29 @@ public interface PluginContext {
      *     called until the server has stopped
      */
     default void measure(String metric, DoubleSupplier number) {}
+
+    /**
+     * Publishes a gauge of this plugin as {@code plugin_<kind>_<id>_<name>}, with underscores for the dashes of the id.
+     * Call this while the plugin is being created.
+     *
+     * @param name lowercase letters, digits and underscores
+     * @param meaning a one-sentence description
+     * @param number supplies the current value, as for {@link #measure}
+     * @throws IllegalArgumentException if the name is invalid or already published
+     */
+    default void gauge(String name, String meaning, DoubleSupplier number) {}
+
+    /** Like {@link #gauge}, for a value that never decreases. */
+    default void counter(String name, String meaning, DoubleSupplier number) {}
+
+    /**
+     * Registers a condition of the server's readiness. While it fails or throws, {@code /readyz} fails and the ensemble
+     * status is degraded. The server still votes and serves the clients that reach it. Call this while the plugin is
+     * being created.
+     *
+     * @param check must be fast, thread-safe and free of I/O. Anyone who can reach the probe can read its reason
+     */
+    default void readinessCheck(Supplier<Health> check) {}
 
     /** Returns the division of the server's memory. A plugin sizes its buffers by it, because the server may not have the whole JVM. */
     default MemoryBudget memoryBudget() {

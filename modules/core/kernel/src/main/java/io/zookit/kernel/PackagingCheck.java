@@ -3,6 +3,7 @@ package io.zookit.kernel;
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
 import io.zookit.kernel.diagnostics.PluginMetrics;
+import io.zookit.kernel.diagnostics.ReadinessChecks;
 import io.zookit.kernel.isolation.ContextLoader;
 import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.PluginDirectory;
@@ -161,7 +162,9 @@ public final class PackagingCheck {
                     config.dataDir(),
                     config.dataLogDir(),
                     context.loader(),
+                    candidate.name(),
                     new PluginMetrics(),
+                    new ReadinessChecks(),
                     config);
             Object product = context.call(() -> candidate.provider() instanceof StorageCodecProvider codec
                     ? codec.codec(environment)

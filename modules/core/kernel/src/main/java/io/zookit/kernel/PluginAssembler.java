@@ -5,6 +5,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.kernel.diagnostics.PluginMetrics;
+import io.zookit.kernel.diagnostics.ReadinessChecks;
 import io.zookit.kernel.diagnostics.StackAttribution;
 import io.zookit.kernel.isolation.ContextLoader;
 import io.zookit.kernel.loading.DiscoveredPlugin;
@@ -54,6 +55,7 @@ final class PluginAssembler {
     private @Nullable SettingException refused;
 
     private final PluginMetrics numbers = new PluginMetrics();
+    private final ReadinessChecks readiness = new ReadinessChecks();
     private final StackAttribution blame = new StackAttribution();
 
     /** @param kinds the kinds of plugin to load; configuration keys are validated only if all kinds are loaded */
@@ -105,6 +107,7 @@ final class PluginAssembler {
                 products,
                 Plugins.installed(discovery),
                 numbers,
+                readiness,
                 blame,
                 surroundings.serverName(),
                 new LoadedPlugins(Set.copyOf(chosen.keySet()), discovery, source));
@@ -218,6 +221,10 @@ final class PluginAssembler {
         if (first instanceof Lifecycle) {
             throw new IllegalStateException("a reloadable grant must not implement Lifecycle");
         }
+        if (numbers.isPublisher(plugin.name()) || readiness.includes(plugin.name())) {
+            // They would keep describing the first instance after a reload.
+            throw new IllegalStateException("a reloadable grant must not publish metrics or readiness checks");
+        }
         return new ReloadableGrant(first, key -> values.reads(declared, key), changed -> {
             // The server validates the whole configuration first, which reports these problems.
             PluginSettings settings = new PluginSettings(plugin.name(), declared, changed, new ArrayList<>());
@@ -236,7 +243,9 @@ final class PluginAssembler {
                 storages.directory(candidate.name(), config.dataDir()),
                 storages.directory(candidate.name(), config.dataLogDir()),
                 context.loader(),
+                candidate.name(),
                 numbers,
+                readiness,
                 config);
         return context.make(() -> Objects.requireNonNull(
                 candidate.provider() instanceof StorageProvider storage

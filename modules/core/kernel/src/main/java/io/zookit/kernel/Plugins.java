@@ -5,6 +5,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.kernel.diagnostics.PluginMetrics;
+import io.zookit.kernel.diagnostics.ReadinessChecks;
 import io.zookit.kernel.diagnostics.StackAttribution;
 import io.zookit.kernel.diagnostics.TimeLimitedCalls;
 import io.zookit.kernel.isolation.ContextLoader;
@@ -25,6 +26,7 @@ import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.management.ManagementPlugin;
+import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.MetricsExporter;
 import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
@@ -62,6 +64,7 @@ public final class Plugins {
     private final Map<DiscoveredPlugin, Object> products;
     private final List<InstalledPlugin> installed;
     private final PluginMetrics numbers;
+    private final ReadinessChecks readiness;
     private final StackAttribution blame;
     private final String serverName;
     private final PluginSource loaded;
@@ -70,6 +73,7 @@ public final class Plugins {
             Map<DiscoveredPlugin, Object> products,
             List<InstalledPlugin> installed,
             PluginMetrics numbers,
+            ReadinessChecks readiness,
             StackAttribution blame,
             String serverName,
             PluginSource loaded) {
@@ -77,6 +81,7 @@ public final class Plugins {
         this.products = products;
         this.installed = installed;
         this.numbers = numbers;
+        this.readiness = readiness;
         this.blame = blame;
         this.serverName = serverName;
     }
@@ -448,6 +453,16 @@ public final class Plugins {
      */
     public Map<String, List<Double>> numbers() {
         return numbers.now();
+    }
+
+    /** Returns the metrics that plugins define themselves. {@link #numbers} includes their values. Thread-safe. */
+    public List<Metric> publishedMetrics() {
+        return numbers.published();
+    }
+
+    /** Returns a sentence for each readiness check of a plugin that fails now. Thread-safe. */
+    public List<String> readinessFailures() {
+        return readiness.failures();
     }
 
     /**

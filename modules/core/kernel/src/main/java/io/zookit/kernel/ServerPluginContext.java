@@ -2,13 +2,18 @@ package io.zookit.kernel;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.diagnostics.PluginMetrics;
+import io.zookit.kernel.diagnostics.ReadinessChecks;
+import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
+import io.zookit.spi.metrics.Health;
+import io.zookit.spi.metrics.Metric;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,7 +30,9 @@ record ServerPluginContext(
         Path dataDirectory,
         Path logDirectory,
         ClassLoader loader,
+        PluginName plugin,
         PluginMetrics numbers,
+        ReadinessChecks readiness,
         Config config)
         implements PluginContext {
     @Override
@@ -36,6 +43,21 @@ record ServerPluginContext(
     @Override
     public void measure(String metric, DoubleSupplier number) {
         numbers.add(metric, number);
+    }
+
+    @Override
+    public void gauge(String name, String meaning, DoubleSupplier number) {
+        numbers.publish(plugin, name, Metric.Type.GAUGE, meaning, number);
+    }
+
+    @Override
+    public void counter(String name, String meaning, DoubleSupplier number) {
+        numbers.publish(plugin, name, Metric.Type.COUNTER, meaning, number);
+    }
+
+    @Override
+    public void readinessCheck(Supplier<Health> check) {
+        readiness.add(plugin, check);
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,16 +90,20 @@ public final class Inspection {
         MachineFacts found = MachineFacts.of(machine.openFiles(), machine.openFilesMax(), machine.plugins());
         Measurements measurements =
                 callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, found.with(ensembleFacts)));
-        return metrics.samples(measurements, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
+        List<Metric> standard = metrics.samples(measurements, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
+        return Stream.concat(standard.stream(), machine.pluginMetrics().stream())
+                .toList();
     }
 
     /**
-     * Returns whether the server is serving clients. The check runs on the state thread, so that a stalled server is
+     * Returns whether the server is serving clients, and its plugins are ready. The check runs on the state thread, so that a stalled server is
      * not reported as ready.
      */
     public Health readiness() {
         try {
-            return callOnStateThread(() -> readiness(facts));
+            Health server = callOnStateThread(() -> readiness(facts));
+            List<String> failures = server.good() ? machine.readinessFailures() : List.of();
+            return failures.isEmpty() ? server : new Health(false, String.join("; ", failures));
         } catch (ServerBusyException busy) {
             return new Health(false, String.valueOf(busy.getMessage()));
         }

@@ -1,6 +1,7 @@
 package io.zookit.monitoring;
 
 import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.spi.metrics.Metric;
 import java.util.List;
 import java.util.Map;
 
@@ -81,6 +82,16 @@ public interface Machine {
     /** Returns the values measured by plugins, by metric name. Several plugins may report the same metric. */
     default Map<String, List<Double>> plugins() {
         return Map.of();
+    }
+
+    /** Returns the metrics that plugins define themselves. */
+    default List<Metric> pluginMetrics() {
+        return List.of();
+    }
+
+    /** Returns a sentence for each readiness check of a plugin that fails now. Returns immediately. */
+    default List<String> readinessFailures() {
+        return List.of();
     }
 
     /** Collects the process and host information that commands report. This can be slow. */

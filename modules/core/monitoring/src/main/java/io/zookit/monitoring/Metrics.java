@@ -30,7 +30,9 @@ public final class Metrics {
 
     /** Returns the values of {@code mntr} by name, without the {@code zk_} prefix. Call on the state thread. */
     public Map<String, Number> lines(ServerFacts facts, MachineFacts machine) {
-        return catalogue.lines(of(facts, machine));
+        Map<String, Number> lines = catalogue.lines(of(facts, machine));
+        lines.putAll(MetricCatalog.pluginLines(machine.plugins()));
+        return lines;
     }
 
     /** Converts measurements to the form that metrics plugins receive. Runs on the requesting thread. */

@@ -10,6 +10,7 @@ import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.StoredData;
 import io.zookit.monitoring.Machine;
 import io.zookit.spi.MemoryBudget;
+import io.zookit.spi.metrics.Metric;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -64,6 +65,8 @@ final class ServerMachine implements Machine {
     private final Supplier<InetSocketAddress> clients;
     private final Supplier<Optional<InetSocketAddress>> secureClients;
     private final Supplier<Map<String, List<Double>>> plugins;
+    private final Supplier<List<Metric>> pluginMetrics;
+    private final Supplier<List<String>> readinessFailures;
 
     /**
      * @param identity the id and addresses of this server
@@ -80,7 +83,9 @@ final class ServerMachine implements Machine {
             Map<String, String> systemProperties,
             Supplier<InetSocketAddress> clients,
             Supplier<Optional<InetSocketAddress>> secureClients,
-            Supplier<Map<String, List<Double>>> plugins) {
+            Supplier<Map<String, List<Double>>> plugins,
+            Supplier<List<Metric>> pluginMetrics,
+            Supplier<List<String>> readinessFailures) {
         this.config = running.get();
         this.running = running;
         this.identity = identity;
@@ -89,6 +94,8 @@ final class ServerMachine implements Machine {
         this.clients = clients;
         this.secureClients = secureClients;
         this.plugins = plugins;
+        this.pluginMetrics = pluginMetrics;
+        this.readinessFailures = readinessFailures;
     }
 
     @Override
@@ -226,6 +233,16 @@ final class ServerMachine implements Machine {
     @Override
     public Map<String, List<Double>> plugins() {
         return plugins.get();
+    }
+
+    @Override
+    public List<Metric> pluginMetrics() {
+        return pluginMetrics.get();
+    }
+
+    @Override
+    public List<String> readinessFailures() {
+        return readinessFailures.get();
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.PluginPages;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -54,8 +53,8 @@ final class StallMonitor {
         }
     }
 
-    /** Wraps the supplier of plugin metrics so that its calls are monitored for stalls. */
-    Supplier<Map<String, List<Double>>> track(Supplier<Map<String, List<Double>>> measured) {
+    /** Wraps a supplier of plugin metrics or readiness so that its calls are monitored for stalls. */
+    <T> Supplier<T> track(Supplier<T> measured) {
         return () -> metrics.during(measured);
     }
 

@@ -333,7 +333,9 @@ public final class ZookitServer implements AutoCloseable {
                 Config.processProperties(),
                 this::clientAddress,
                 this::secureClientAddress,
-                stalls.track(plugins::numbers));
+                stalls.track(plugins::numbers),
+                stalls.track(plugins::publishedMetrics),
+                stalls.track(plugins::readinessFailures));
     }
 
     /** Adds an action that runs at the start of the shutdown, while the data directory is still locked. */

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A resource of a member that is exhausted or nearly so. A member reports its alarms even if it withholds the figures
+ * A resource of a member that is exhausted or nearly so, or a plugin that is not ready. A member reports its alarms even if it withholds the figures
  * behind them. Earlier builds report only the figures.
  */
 enum Alarm {
@@ -17,7 +17,8 @@ enum Alarm {
     HEAP_LOW,
     QUORUM_CERTIFICATE_EXPIRED,
     CERTIFICATE_EXPIRED,
-    CERTIFICATE_EXPIRING;
+    CERTIFICATE_EXPIRING,
+    PLUGIN_NOT_READY;
 
     private static final long DISK_HEADROOM_BYTES_MIN = 64 << 20;
 
@@ -54,6 +55,7 @@ enum Alarm {
             case QUORUM_CERTIFICATE_EXPIRED -> isBelow(report, Field.QUORUM_CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRED -> isBelow(report, Field.CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRING -> isBelow(report, Field.RENEWAL_SECONDS, 1);
+            case PLUGIN_NOT_READY -> report.text(Field.READINESS_FAILURES) != null;
         };
     }
 

@@ -120,6 +120,11 @@ final class Findings {
                             ? "has a full heap, so writes that add data are rejected"
                             : "has a nearly full heap");
         }
+        if (report.hasUnreadyPlugin()) {
+            String failures = report.text(Field.READINESS_FAILURES);
+            found.add(
+                    failures == null ? "has a plugin that is not ready; see its /readyz" : "reports that " + failures);
+        }
         Alarm.unrecognized(report).forEach(alarm -> found.add("reports the alarm " + alarm));
         if (member.draining()) {
             found.add("is drained and accepts no clients");

@@ -78,7 +78,9 @@ public final class MemberStatus {
         /** The age of the oldest state that the member's history can show. */
         HISTORY_SECONDS,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
-        TRANSFER;
+        TRANSFER,
+        /** The plugins that are not ready, and their reasons; absent if all are ready. */
+        READINESS_FAILURES;
 
         private String key() {
             return name().toLowerCase(Locale.ROOT);
@@ -147,6 +149,11 @@ public final class MemberStatus {
         } catch (NumberFormatException malformed) {
             return null;
         }
+    }
+
+    /** Returns whether the member reports a plugin that is not ready. */
+    public boolean hasUnreadyPlugin() {
+        return Alarm.PLUGIN_NOT_READY.isRaised(this);
     }
 
     /** Returns a field about another member, or {@code null} if it is not reported. */

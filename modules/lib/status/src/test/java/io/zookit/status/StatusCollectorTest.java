@@ -483,6 +483,11 @@ class StatusCollectorTest {
         zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
         assertEquals(
                 List.of("Server 3 reports the alarm newer."), collect("zk1").problems());
+        zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));
+        assertEquals(Health.DEGRADED, collect("zk1").health());
+        assertEquals(
+                List.of("Server 3 has a plugin that is not ready; see its /readyz."),
+                collect("zk1").problems());
     }
 
     @Test

@@ -5,9 +5,11 @@ import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
+import io.zookit.spi.metrics.Health;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** A plugin context that replaces the peer socket factory and delegates everything else. */
@@ -35,6 +37,21 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     @Override
     public void measure(String metric, DoubleSupplier number) {
         context.measure(metric, number);
+    }
+
+    @Override
+    public void gauge(String name, String meaning, DoubleSupplier number) {
+        context.gauge(name, meaning, number);
+    }
+
+    @Override
+    public void counter(String name, String meaning, DoubleSupplier number) {
+        context.counter(name, meaning, number);
+    }
+
+    @Override
+    public void readinessCheck(Supplier<Health> check) {
+        context.readinessCheck(check);
     }
 
     @Override

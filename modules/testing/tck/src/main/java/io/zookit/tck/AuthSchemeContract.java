@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,6 +119,19 @@ public abstract class AuthSchemeContract {
             for (String identity : scheme.initialIdentities(peer)) {
                 assertTrue(scheme.valid(identity), identity);
                 assertTrue(scheme.matches(identity, identity), identity);
+            }
+        }
+    }
+
+    /** Otherwise the server would close each new connection of the client. */
+    @Test
+    void freshCredentialsNeedNoReauthentication() {
+        AuthScheme scheme = newScheme();
+        for (Proof proof : fixture().accepted()) {
+            AuthExchange exchange = scheme.begin(fixture().peer());
+            if (exchange.step(proof.credentials().clone()) instanceof AuthStep.Identities) {
+                BooleanSupplier condition = exchange.reauthenticateWhen();
+                assertFalse(condition != null && condition.getAsBoolean(), "reauthenticateWhen holds immediately");
             }
         }
     }

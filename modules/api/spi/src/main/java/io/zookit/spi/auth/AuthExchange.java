@@ -1,5 +1,6 @@
 package io.zookit.spi.auth;
 
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,5 +34,18 @@ public interface AuthExchange {
      */
     default boolean sendsElsewhere() {
         return false;
+    }
+
+    /**
+     * Returns the condition under which these credentials must be verified again, because they may now grant identities
+     * that the connection lacks. An example is a token whose signing key was unavailable. Once the condition holds, the
+     * server closes the connection at its next request or ping, and the client resends its credentials with its
+     * session. Called once, after {@link #step} has returned {@link AuthStep.Identities}.
+     *
+     * @return a condition that is fast and free of side effects and I/O, or {@code null} for never. The server keeps the
+     *     latest eight conditions of a connection
+     */
+    default @Nullable BooleanSupplier reauthenticateWhen() {
+        return null;
     }
 }

@@ -1,5 +1,8 @@
 package io.zookit.kernel.diagnostics;
 
+import io.zookit.kernel.loading.PluginName;
+import io.zookit.spi.metrics.Metric;
+import io.zookit.spi.metrics.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,27 +15,79 @@ import org.slf4j.LoggerFactory;
 /** The metric sources that plugins register while they are being created. Thread-safe. */
 public final class PluginMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(PluginMetrics.class);
+    private static final String PREFIX = "plugin_";
 
     private final List<Measured> all = new CopyOnWriteArrayList<>();
 
-    private record Measured(String metric, DoubleSupplier number) {}
+    private final List<Published> published = new CopyOnWriteArrayList<>();
 
+    private record Measured(String metric, DoubleSupplier number) {
+        /** Returns NaN if the source throws. */
+        double value() {
+            try {
+                return number.getAsDouble();
+            } catch (Throwable broken) {
+                LOG.debug("Omitting metric {}: the plugin threw an exception", metric, broken);
+                return Double.NaN;
+            }
+        }
+    }
+
+    private record Published(PluginName plugin, Metric.Type type, String meaning, Measured source) {}
+
+    /**
+     * Adds a metric that a plugin defines.
+     *
+     * @throws IllegalArgumentException if the name is invalid or already published
+     */
+    public synchronized void publish(
+            PluginName plugin, String name, Metric.Type type, String meaning, DoubleSupplier number) {
+        if (!name.matches("[a-z0-9_]+")) {
+            throw new IllegalArgumentException(
+                    "the metric name \"" + name + "\" must consist of lowercase letters, digits and underscores");
+        }
+        String metric = PREFIX + plugin.kind().word() + "_" + plugin.id().replace('-', '_') + "_" + name;
+        if (published.stream().anyMatch(each -> each.source().metric().equals(metric))) {
+            throw new IllegalArgumentException("the metric " + metric + " is already published");
+        }
+        Measured source = new Measured(metric, number);
+        published.add(new Published(plugin, type, meaning, source));
+        all.add(source);
+    }
+
+    /** Returns whether a plugin has defined a metric. */
+    public boolean isPublisher(PluginName plugin) {
+        return published.stream().anyMatch(each -> each.plugin().equals(plugin));
+    }
+
+    /** Returns the metrics that plugins define. A source that throws or returns NaN is skipped. */
+    public List<Metric> published() {
+        List<Metric> metrics = new ArrayList<>();
+        for (Published each : published) {
+            String name = each.source().metric();
+            double value = each.source().value();
+            if (!Double.isNaN(value)) {
+                metrics.add(new Metric(name, each.type(), each.meaning(), List.of(new Sample(name, value))));
+            }
+        }
+        return metrics;
+    }
+
+    /** Adds a source for one of the server's metrics. The names of published metrics are reserved, and ignored here. */
     public void add(String metric, DoubleSupplier number) {
-        all.add(new Measured(metric, number));
+        if (!metric.startsWith(PREFIX)) {
+            all.add(new Measured(metric, number));
+        }
     }
 
     /** Returns the current values by metric name. A source that throws or returns NaN is skipped. */
     public Map<String, List<Double>> now() {
         Map<String, List<Double>> now = new LinkedHashMap<>();
         for (Measured measured : all) {
-            try {
-                double number = measured.number().getAsDouble();
-                if (!Double.isNaN(number)) {
-                    now.computeIfAbsent(measured.metric(), unused -> new ArrayList<>())
-                            .add(number);
-                }
-            } catch (Throwable broken) {
-                LOG.debug("Omitting metric {}: the plugin threw an exception", measured.metric(), broken);
+            double number = measured.value();
+            if (!Double.isNaN(number)) {
+                now.computeIfAbsent(measured.metric(), unused -> new ArrayList<>())
+                        .add(number);
             }
         }
         return now;

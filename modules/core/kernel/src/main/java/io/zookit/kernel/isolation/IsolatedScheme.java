@@ -5,6 +5,7 @@ import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,11 @@ public record IsolatedScheme(AuthScheme given, ContextLoader context) implements
         @Override
         public boolean sendsElsewhere() {
             return context.call(given::sendsElsewhere);
+        }
+
+        @Override
+        public @Nullable BooleanSupplier reauthenticateWhen() {
+            return context.call(given::reauthenticateWhen);
         }
     }
 

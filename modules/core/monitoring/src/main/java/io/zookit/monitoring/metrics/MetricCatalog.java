@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetricCatalog {
     private static final String FILE = "metrics.txt";
+    private static final String PLUGIN_PREFIX = "plugin_";
     private static final double HALF = 0.5;
     private static final Pattern NO_WORD = Pattern.compile("[^A-Za-z0-9_.-]");
 
@@ -62,9 +63,24 @@ public final class MetricCatalog {
                 double number = known.stream()
                         .reduce(entry.least() ? Math::min : Double::sum)
                         .orElseThrow();
-                measurements.put(entry.name(), number == Math.rint(number) ? (Number) (long) number : (Number) number);
+                measurements.put(entry.name(), integralIfPossible(number));
             }
         }
+    }
+
+    /** Returns the values of {@code mntr} for the metrics that plugins define, which are not in the catalog. */
+    public static Map<String, Number> pluginLines(Map<String, List<Double>> numbers) {
+        Map<String, Number> lines = new LinkedHashMap<>();
+        numbers.forEach((name, values) -> {
+            if (name.startsWith(PLUGIN_PREFIX)) {
+                lines.put(word(name), integralIfPossible(values.get(0)));
+            }
+        });
+        return lines;
+    }
+
+    private static Number integralIfPossible(double number) {
+        return number == Math.rint(number) ? (Number) (long) number : (Number) number;
     }
 
     /**

@@ -227,14 +227,16 @@ public final class AuthenticateStage implements AutoCloseable {
                 List<Id> ids = List.copyOf(proved.ids()).stream()
                         .map(id -> new Id(packet.scheme(), id))
                         .toList();
+                BooleanSupplier again = exchange.reauthenticateWhen();
                 return new AuthVerdict(
                         null,
                         ids,
-                        guarded(proved.lasts()),
+                        guarded(proved.lasts(), "lasts", "the identities are treated as expired"),
                         grants,
                         exchange.finalToken(),
                         this::denied,
-                        ids.isEmpty() ? packet.scheme() : null);
+                        ids.isEmpty() ? packet.scheme() : null,
+                        again == null ? null : guarded(again, "reauthenticateWhen", "the connection is kept"));
             }
             if (step instanceof AuthStep.Continue challenge) {
                 connection.exchange().put(packet.scheme(), exchange);
@@ -246,23 +248,19 @@ public final class AuthenticateStage implements AutoCloseable {
         }
 
         /**
-         * Wraps the plugin's validity check so that a failure is logged and treated as expiry. The check runs on the
-         * state thread, where an exception would stop the server.
+         * Wraps a plugin's condition so that a failure is logged and yields false. The condition runs on the state
+         * thread, where an exception would stop the server.
          */
-        private BooleanSupplier guarded(BooleanSupplier lasts) {
-            Objects.requireNonNull(lasts, "lasts");
-            if (lasts == AuthInfo.PERMANENT) {
-                return lasts;
+        private BooleanSupplier guarded(BooleanSupplier condition, String name, String consequence) {
+            Objects.requireNonNull(condition, name);
+            if (condition == AuthInfo.PERMANENT) {
+                return condition;
             }
             return () -> {
                 try {
-                    return lasts.getAsBoolean();
+                    return condition.getAsBoolean();
                 } catch (Throwable failure) {
-                    log.failed(
-                            GuardedScheme.subject(packet.scheme()),
-                            "lasts",
-                            failure,
-                            "the identities are treated as expired");
+                    log.failed(GuardedScheme.subject(packet.scheme()), name, failure, consequence);
                     return false;
                 }
             };

@@ -5,6 +5,7 @@ import io.zookit.model.Id;
 import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.auth.IdentityGrant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,6 +37,9 @@ public final class AuthInfo {
     /** The maximum number of unexpired credentials that are tracked for one identity. The oldest are dropped first. */
     static final int CREDENTIALS_MAX = 128;
 
+    /** The maximum number of reauthentication conditions. The oldest are dropped first. */
+    static final int CONDITIONS_MAX = 8;
+
     /** The estimated heap of a validity check. */
     private static final int CHECK_BYTES = 64;
 
@@ -54,6 +58,9 @@ public final class AuthInfo {
 
     /** The schemes of {@link #lapsed}. */
     private Set<String> lapsedSchemes = Set.of();
+
+    /** The conditions under which the client must resend its credentials, oldest first. */
+    private final List<BooleanSupplier> reauthentications = new ArrayList<>(0);
 
     private long heapBytes;
 
@@ -126,6 +133,25 @@ public final class AuthInfo {
         }
     }
 
+    /** Records a condition under which the client must resend its credentials. */
+    public void reauthenticateWhen(BooleanSupplier condition) {
+        if (reauthentications.size() == CONDITIONS_MAX) {
+            reauthentications.remove(0);
+        }
+        reauthentications.add(condition);
+    }
+
+    /** Returns whether the client must resend its credentials. If so, the conditions are discarded. */
+    public boolean takeReauthentication() {
+        for (int i = 0; i < reauthentications.size(); i++) {
+            if (reauthentications.get(i).getAsBoolean()) {
+                reauthentications.clear();
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether an ACL has an entry of a scheme in which the client's credentials have expired. */
     public boolean renewalMayAllow(List<Acl> acl) {
         if (lapsedSchemes.isEmpty() && expiredSchemes.isEmpty()) {
@@ -165,7 +191,7 @@ public final class AuthInfo {
 
     /** Returns the heap that the authenticated identities take. */
     public long heapBytes() {
-        return heapBytes;
+        return heapBytes + (long) CHECK_BYTES * reauthentications.size();
     }
 
     private static long characters(Collection<Id> ids) {

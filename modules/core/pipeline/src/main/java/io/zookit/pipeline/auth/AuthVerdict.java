@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param token the token to send to the client, or {@code null} for none
  * @param log logs the reason if the client is denied later
  * @param expiredScheme the scheme, if it has accepted the credentials without an identity
+ * @param reauthenticateWhen the condition under which the client must resend the credentials, or {@code null} for never
  */
 public record AuthVerdict(
         @Nullable String reason,
@@ -29,7 +30,20 @@ public record AuthVerdict(
         List<IdentityGrant> grants,
         byte @Nullable [] token,
         Consumer<String> log,
-        @Nullable String expiredScheme) {
+        @Nullable String expiredScheme,
+        @Nullable BooleanSupplier reauthenticateWhen) {
+    /** Creates a result whose credentials never need to be resent. */
+    public AuthVerdict(
+            @Nullable String reason,
+            List<Id> proved,
+            BooleanSupplier lasts,
+            List<IdentityGrant> grants,
+            byte @Nullable [] token,
+            Consumer<String> log,
+            @Nullable String expiredScheme) {
+        this(reason, proved, lasts, grants, token, log, expiredScheme, null);
+    }
+
     /** Returns a denial. The reason is nullable because a scheme may pass on the message of an exception. */
     public static AuthVerdict denied(@Nullable String reason) {
         return new AuthVerdict(

@@ -336,6 +336,9 @@ public final class ClientConnection implements Caller, CommandClient {
         if (verdict.expiredScheme() != null) {
             authInfo.addExpired(verdict.expiredScheme());
         }
+        if (verdict.reauthenticateWhen() != null) {
+            authInfo.reauthenticateWhen(verdict.reauthenticateWhen());
+        }
         if (authInfo.add(verdict.proved(), verdict.lasts())) {
             if (held != null && !verdict.proved().isEmpty()) {
                 held.release(this, authInfo);

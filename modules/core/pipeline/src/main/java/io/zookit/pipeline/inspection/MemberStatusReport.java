@@ -66,6 +66,8 @@ final class MemberStatusReport {
         status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
                 .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
                 .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
+        List<String> failures = facts.options().description().machine().readinessFailures();
+        status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
         facts.historyMillis()
                 .ifPresent(millis -> status.set(Field.HISTORY_SECONDS, TimeUnit.MILLISECONDS.toSeconds(millis)));
         long heapLimit = facts.heap().dataLimitBytes();

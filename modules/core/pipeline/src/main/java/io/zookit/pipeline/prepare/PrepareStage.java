@@ -3,6 +3,7 @@ package io.zookit.pipeline.prepare;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.operation.Request;
+import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
@@ -13,6 +14,8 @@ import io.zookit.pipeline.limits.MemoryAccount;
 import io.zookit.pipeline.reply.ResponseSequencer;
 import io.zookit.wire.ConnectRequest;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The PREPARE stage. Starts the oldest entry of a connection's {@link RequestQueue}, by passing it to the component
@@ -21,6 +24,7 @@ import java.util.Objects;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class PrepareStage {
+    private static final Logger LOG = LoggerFactory.getLogger(PrepareStage.class);
 
     private final StartConditions conditions;
     private final ConnectHandler connects;
@@ -62,7 +66,13 @@ public final class PrepareStage {
         }
         Request request = queue.first();
         ConnectRequest connect = queue.connect();
-        if (request != null) {
+        if (request != null && mustReauthenticate(connection)) {
+            // The protocol cannot request credentials, but every client resends them after a reconnect.
+            LOG.info(
+                    "Closing the connection from {}: its credentials must be verified again",
+                    connection.peer().remoteAddress());
+            replies.unread().abort(connection);
+        } else if (request != null) {
             start(connection, request);
         } else if (connect != null) {
             queue.connect(null);
@@ -77,6 +87,11 @@ public final class PrepareStage {
             }
         }
         return true;
+    }
+
+    private static boolean mustReauthenticate(ClientConnection connection) {
+        AuthInfo authInfo = connection.authInfo();
+        return authInfo != null && !connection.isClosed() && authInfo.takeReauthentication();
     }
 
     private void start(ClientConnection connection, Request request) {

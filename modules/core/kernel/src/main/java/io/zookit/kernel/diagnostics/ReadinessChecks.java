@@ -1,0 +1,52 @@
+package io.zookit.kernel.diagnostics;
+
+import io.zookit.kernel.loading.PluginName;
+import io.zookit.model.Escapes;
+import io.zookit.spi.metrics.Health;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The readiness checks that plugins register while they are being created. Thread-safe. */
+public final class ReadinessChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadinessChecks.class);
+    private static final int REASON_CHARACTERS_MAX = 200;
+
+    private final List<Registered> all = new CopyOnWriteArrayList<>();
+
+    private record Registered(PluginName plugin, Supplier<Health> check) {
+        Optional<String> failure() {
+            try {
+                Health health = check.get();
+                return health.good()
+                        ? Optional.empty()
+                        : Optional.of(Escapes.mask(health.reason(), REASON_CHARACTERS_MAX));
+            } catch (Throwable broken) {
+                LOG.debug("The readiness check of plugin {} failed", plugin, broken);
+                // The message could contain secrets, and the probe is not authenticated.
+                return Optional.of("its check threw " + broken.getClass().getName());
+            }
+        }
+    }
+
+    /** Adds a check. */
+    public void add(PluginName plugin, Supplier<Health> check) {
+        all.add(new Registered(plugin, check));
+    }
+
+    /** Returns whether a plugin has registered a check. */
+    public boolean includes(PluginName plugin) {
+        return all.stream().anyMatch(each -> each.plugin().equals(plugin));
+    }
+
+    /** Returns the plugin and the reason of each check that fails or throws. */
+    public List<String> failures() {
+        return all.stream()
+                .flatMap(each ->
+                        each.failure().stream().map(reason -> "plugin " + each.plugin() + " is not ready: " + reason))
+                .toList();
+    }
+}
