@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Logs why a token grants no identity. Clients can trigger this at will, so each reason is rate-limited. Thread-safe. */
+/** Logs why a token grants no identity or no groups. Clients can trigger this at will, so each reason is rate-limited. Thread-safe. */
 final class IgnoredTokenLog {
     private static final long PAUSE_MILLIS = 10_000;
     private static final String PRINTABLE_KEY_ID = "[ -~]{0,100}";
@@ -22,21 +22,25 @@ final class IgnoredTokenLog {
     }
 
     void expired(PeerFacts peer, Instant expiry) {
-        log(peer, "it expired at ", expiry.toString());
+        log(peer, "no identity: it expired at ", expiry.toString());
     }
 
     void unknownKey(PeerFacts peer, String keyId) {
         log(
                 peer,
-                "the issuer does not publish its key ",
+                "no identity: the issuer does not publish its key ",
                 keyId.matches(PRINTABLE_KEY_ID) ? "\"" + keyId + "\"" : "(unprintable)");
+    }
+
+    void noGroups(PeerFacts peer, String claim) {
+        log(peer, "no groups: it has no string or array of strings in the claim ", claim);
     }
 
     private synchronized void log(PeerFacts peer, String reason, String value) {
         long nowMillis = clock.monotonicMillis();
         if (nowMillis >= nextMillis.getOrDefault(reason, nowMillis)) {
             nextMillis.put(reason, nowMillis + PAUSE_MILLIS);
-            lines.accept("A token from " + peer.remoteAddress() + " grants no identity: " + reason + value);
+            lines.accept("A token from " + peer.remoteAddress() + " grants " + reason + value);
         }
     }
 }

@@ -1,11 +1,15 @@
 package io.zookit.auth.jwt;
 
-import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.JWSAlgorithm;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -13,8 +17,8 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.text.ParseException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -22,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a JSON Web Key Set from a file or a URL. The CA and token files are read each time, because Kubernetes rotates them. */
 final class JwksSource {
-    private static final int TIMEOUT_MILLIS = 2_000;
     private static final int BYTES_MAX = 1 << 20;
     private static final String SAFE_URL =
             "(?i)(https://[^/@]+|http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?)(/\\S*)?";
@@ -31,12 +34,18 @@ final class JwksSource {
     private final @Nullable URI url;
     private final Optional<Path> caFile;
     private final Optional<Path> bearerFile;
+    private final int timeoutMillis;
+    private final List<JWSAlgorithm> algorithms;
+    private final ServerClock clock;
 
-    JwksSource(String location, Settings settings) {
+    JwksSource(String location, List<JWSAlgorithm> algorithms, Settings settings, ServerClock clock) {
         if (location.contains("://") && !location.matches(SAFE_URL)) {
             throw settings.invalid("jwks", "expected a file path or an https URL; http is allowed only for localhost");
         }
         this.location = location;
+        this.algorithms = algorithms;
+        this.clock = clock;
+        timeoutMillis = (int) settings.number("fetchTimeoutMillis", 1, 60_000);
         url = location.contains("://") ? URI.create(location) : null;
         caFile = settings.text("caFile").map(Path::of);
         bearerFile = settings.text("bearerFile").map(Path::of);
@@ -47,26 +56,62 @@ final class JwksSource {
         if (url == null) {
             read();
         } else {
-            retriever();
+            request(url);
         }
     }
 
-    JWKSet read() throws IOException, ParseException, GeneralSecurityException {
-        return JWKSet.parse(
-                url == null
-                        ? Files.readString(Path.of(location))
-                        : retriever().retrieveResource(url.toURL()).getContent());
+    KeySet read() throws IOException, ParseException, GeneralSecurityException {
+        long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
+        if (url == null) {
+            try (InputStream in = Files.newInputStream(Path.of(location))) {
+                return KeySet.parse(text(in, Long.MAX_VALUE), algorithms);
+            }
+        }
+        HttpURLConnection connection = request(url);
+        try {
+            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("HTTP status " + connection.getResponseCode());
+            }
+            return KeySet.parse(text(connection.getInputStream(), deadlineMillis), algorithms);
+        } finally {
+            connection.disconnect();
+        }
     }
 
-    private DefaultResourceRetriever retriever() throws IOException, GeneralSecurityException {
-        DefaultResourceRetriever retriever = new DefaultResourceRetriever(
-                TIMEOUT_MILLIS, TIMEOUT_MILLIS, BYTES_MAX, true, caFile.isEmpty() ? null : trusting(caFile.get()));
+    private String text(InputStream in, long deadlineMillis) throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        byte[] buffer = new byte[8_192];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            text.write(buffer, 0, count);
+            if (text.size() > BYTES_MAX) {
+                throw new IOException("the key set exceeds " + BYTES_MAX + " bytes");
+            }
+            // The socket's timeout applies to each read, and would not end a slow response.
+            if (clock.monotonicMillis() > deadlineMillis) {
+                throw new SocketTimeoutException("the response took more than " + timeoutMillis + " ms");
+            }
+        }
+        return text.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Prepares a request without connecting. */
+    private HttpURLConnection request(URI target) throws IOException, GeneralSecurityException {
+        SSLSocketFactory sockets = caFile.isEmpty() ? null : trusting(caFile.get());
+        HttpURLConnection connection = (HttpURLConnection) target.toURL().openConnection();
+        connection.setConnectTimeout(timeoutMillis);
+        connection.setReadTimeout(timeoutMillis);
+        // A redirect keeps its protocol, so one from localhost could lead to another host without TLS.
+        connection.setInstanceFollowRedirects(connection instanceof HttpsURLConnection);
+        if (sockets != null && connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(sockets);
+        }
+        connection.setRequestProperty("Accept", "application/jwk-set+json, application/json, */*");
         if (bearerFile.isPresent()) {
-            retriever.setHeaders(Map.of(
+            connection.setRequestProperty(
                     "Authorization",
-                    List.of("Bearer " + Files.readString(bearerFile.get()).replaceAll("\\s", ""))));
+                    "Bearer " + Files.readString(bearerFile.get()).replaceAll("\\s", ""));
         }
-        return retriever;
+        return connection;
     }
 
     private static SSLSocketFactory trusting(Path pem) throws IOException, GeneralSecurityException {

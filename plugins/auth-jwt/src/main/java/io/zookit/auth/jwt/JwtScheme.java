@@ -3,11 +3,7 @@ package io.zookit.auth.jwt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.crypto.ECDSAVerifier;
-import com.nimbusds.jose.crypto.RSASSAVerifier;
-import com.nimbusds.jose.jwk.ECKey;
-import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zookit.spi.Lifecycle;
@@ -22,23 +18,43 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a signed token into the identities {@code user} and {@code @group}, which last until the token expires. */
 record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenLog ignored)
         implements AuthScheme, Lifecycle {
+    static final String DEFAULT_GROUPS_CLAIM = "groups";
+
     private static final String GROUP = "@";
     private static final String SERVICE_ACCOUNTS = "system:serviceaccounts";
     private static final int TOKEN_BYTES_MAX = 64 << 10;
 
+    /** A connection retains the id of an unknown key. */
+    private static final int KEY_ID_CHARACTERS_MAX = 1_024;
+
     /** The result for an outdated token. Clients resend all tokens after a reconnect, and a denial would end the session. */
     private static final AuthStep NO_IDENTITY = new AuthStep.Identities(List.of());
 
-    /** The settings that apply to the claims. */
-    record Rules(String issuer, String audience, String userClaim, String groupsClaim, long skewMillis) {}
+    /** The outcome of a login; see {@link AuthExchange#reauthenticateWhen}. */
+    private record Result(AuthStep step, @Nullable BooleanSupplier reauthenticateWhen) {
+        static Result denied(String reason) {
+            return new Result(new AuthStep.Denied(reason), null);
+        }
+    }
+
+    /** The settings that apply to the header and the claims. */
+    record Rules(
+            String issuer,
+            String audience,
+            @Nullable String type,
+            String userClaim,
+            String groupsClaim,
+            long skewMillis) {}
 
     @Override
     public void start() throws Exception {
@@ -57,17 +73,33 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
 
     @Override
     public AuthExchange begin(PeerFacts peer) {
-        return token -> {
-            try {
-                return token.length > TOKEN_BYTES_MAX
-                        ? new AuthStep.Denied("the token exceeds " + TOKEN_BYTES_MAX + " bytes")
-                        : verify(parse(token), peer);
-            } catch (ParseException malformed) {
-                return new AuthStep.Denied("the credentials are not a well-formed signed JWT");
-            } catch (JOSEException unsupported) {
-                return new AuthStep.Denied("the token's algorithm does not fit its key");
+        return new AuthExchange() {
+            private @Nullable BooleanSupplier reauthenticateWhen;
+
+            @Override
+            public AuthStep step(byte[] token) {
+                Result result = login(token, peer);
+                reauthenticateWhen = result.reauthenticateWhen();
+                return result.step();
+            }
+
+            @Override
+            public @Nullable BooleanSupplier reauthenticateWhen() {
+                return reauthenticateWhen;
             }
         };
+    }
+
+    private Result login(byte[] token, PeerFacts peer) {
+        try {
+            return token.length > TOKEN_BYTES_MAX
+                    ? Result.denied("the token exceeds " + TOKEN_BYTES_MAX + " bytes")
+                    : verify(parse(token), peer);
+        } catch (ParseException malformed) {
+            return Result.denied("the credentials are not a well-formed signed JWT");
+        } catch (JOSEException unsupported) {
+            return Result.denied("the token's algorithm does not fit its key");
+        }
     }
 
     private static SignedJWT parse(byte[] token) throws ParseException {
@@ -79,62 +111,88 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         }
     }
 
-    private AuthStep verify(SignedJWT token, PeerFacts peer) throws ParseException, JOSEException {
+    private Result verify(SignedJWT token, PeerFacts peer) throws ParseException, JOSEException {
         // The claims are not trusted before the signature is verified, but they can already rule a token out.
         JWTClaimsSet claims = token.getJWTClaimsSet();
         if (!rules.issuer().equals(claims.getIssuer()) || !claims.getAudience().contains(rules.audience())) {
-            return new AuthStep.Denied(
-                    "the token is not from " + rules.issuer() + " for the audience " + rules.audience());
+            return Result.denied("the token is not from " + rules.issuer() + " for the audience " + rules.audience());
+        }
+        JOSEObjectType type = token.getHeader().getType();
+        if (rules.type() != null && (type == null || !mediaType(rules.type()).equals(mediaType(type.getType())))) {
+            return Result.denied("the token's type is not " + rules.type());
         }
         if (claims.getExpirationTime() == null) {
-            return new AuthStep.Denied("the token has no expiry");
+            return Result.denied("the token has no expiry");
         }
         long endMillis = claims.getExpirationTime().toInstant().toEpochMilli() + rules.skewMillis();
         if (clock.wallMillis() >= endMillis) {
             ignored.expired(peer, claims.getExpirationTime().toInstant());
-            return NO_IDENTITY;
+            return new Result(NO_IDENTITY, null);
         }
         String keyId = Objects.requireNonNullElse(token.getHeader().getKeyID(), "");
-        Optional<JWK> key = keys.find(keyId);
-        if (key.isEmpty()) {
+        if (keyId.length() > KEY_ID_CHARACTERS_MAX) {
+            return Result.denied("the token's key id exceeds " + KEY_ID_CHARACTERS_MAX + " characters");
+        }
+        if (keys.find(keyId).isEmpty()) {
             ignored.unknownKey(peer, keyId);
-            return NO_IDENTITY;
+            return new Result(
+                    NO_IDENTITY, () -> !keys.cache().withId(keyId).isEmpty() && clock.wallMillis() < endMillis);
         }
-        if (!isSigned(token, key.get())) {
-            return new AuthStep.Denied("the token has no valid RSA or ECDSA signature");
+        KeyCache.Entry signer = signer(token, keyId);
+        if (signer == null) {
+            // The issuer may have replaced the key without changing its id.
+            keys.refreshUnlessRecent();
+            signer = signer(token, keyId);
         }
+        return signer == null
+                ? Result.denied("the token has no valid signature with the algorithm of its key")
+                : identities(claims, signer, endMillis, peer);
+    }
+
+    /** Normalizes the header {@code typ}, which ignores case and may omit the prefix (RFC 7515, section 4.1.9). */
+    private static String mediaType(String type) {
+        return (type.contains("/") ? type : "application/" + type).toLowerCase(Locale.ROOT);
+    }
+
+    private KeyCache.@Nullable Entry signer(SignedJWT token, String keyId) throws JOSEException {
+        for (KeyCache.Entry entry : keys.cache().withId(keyId)) {
+            if (entry.key().hasSigned(token)) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    private Result identities(JWTClaimsSet claims, KeyCache.Entry signer, long endMillis, PeerFacts peer) {
         if (claims.getNotBeforeTime() != null
                 && claims.getNotBeforeTime().toInstant().toEpochMilli() > clock.wallMillis() + rules.skewMillis()) {
             throw new AuthUnavailableException("the token is not valid yet; compare the clocks");
         }
-        String user = claims.getStringClaim(rules.userClaim());
-        if (user == null || !valid(user) || isAttribute(user)) {
-            return new AuthStep.Denied("the claim " + rules.userClaim() + " is not a valid user name");
+        if (!(ClaimPath.find(claims.getClaims(), rules.userClaim()) instanceof String user)
+                || !valid(user)
+                || isAttribute(user)) {
+            return Result.denied("the claim " + rules.userClaim() + " is not a valid user name");
         }
         Set<String> ids = new LinkedHashSet<>(List.of(user));
-        groups(claims).stream()
+        groups(claims, peer).stream()
                 .filter(String.class::isInstance)
                 .map(group -> GROUP + group)
                 .filter(this::valid)
                 .forEach(ids::add);
-        return new AuthStep.Identities(List.copyOf(ids), () -> clock.wallMillis() < endMillis && keys.has(keyId));
-    }
-
-    /** The key, not the token, determines the family of algorithms. */
-    private static boolean isSigned(SignedJWT token, JWK key) throws JOSEException {
-        if (key.getAlgorithm() != null
-                && !key.getAlgorithm().equals(token.getHeader().getAlgorithm())) {
-            return false;
-        }
-        return key instanceof RSAKey rsa
-                ? token.verify(new RSASSAVerifier(rsa))
-                : key instanceof ECKey ec && token.verify(new ECDSAVerifier(ec));
+        return new Result(
+                new AuthStep.Identities(
+                        List.copyOf(ids), () -> clock.wallMillis() < endMillis && !signer.isWithdrawn()),
+                () -> keys.cache().isPublishedAgain(signer) && clock.wallMillis() < endMillis);
     }
 
     /** A Kubernetes service account token lists no groups. Its groups follow from its namespace, as in the API server. */
-    private List<Object> groups(JWTClaimsSet claims) {
-        Object claim = claims.getClaim(rules.groupsClaim());
+    private List<Object> groups(JWTClaimsSet claims, PeerFacts peer) {
+        Object claim = ClaimPath.find(claims.getClaims(), rules.groupsClaim());
         List<Object> groups = new ArrayList<>(claim instanceof List<?> list ? list : Collections.singletonList(claim));
+        boolean expected = claim != null || !rules.groupsClaim().equals(DEFAULT_GROUPS_CLAIM);
+        if (expected && !groups.isEmpty() && groups.stream().noneMatch(String.class::isInstance)) {
+            ignored.noGroups(peer, rules.groupsClaim());
+        }
         if (claims.getClaim("kubernetes.io") instanceof Map<?, ?> account
                 && account.get("namespace") instanceof String namespace) {
             groups.addAll(List.of(SERVICE_ACCOUNTS, SERVICE_ACCOUNTS + ":" + namespace));

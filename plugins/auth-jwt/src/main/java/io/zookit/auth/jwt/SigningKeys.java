@@ -1,57 +1,64 @@
 package io.zookit.auth.jwt;
 
-import com.nimbusds.jose.jwk.JWK;
-import com.nimbusds.jose.jwk.KeyUse;
+import io.zookit.model.Escapes;
 import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.auth.AuthUnavailableException;
+import io.zookit.spi.metrics.Health;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.text.ParseException;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The issuer's current keys by id. They are read periodically, and when a token names an unknown key. While the source
- * is unreadable, the previous keys stay in use. Thread-safe.
+ * Keeps the {@link KeyCache} current. The keys are read periodically, and when a token needs an unknown key. While the
+ * source is unreadable, the previous keys stay in use. Thread-safe.
  */
 final class SigningKeys implements Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
 
-    /** Limits the requests that clients can cause by inventing key ids. */
+    /** Limits the requests that clients can cause by inventing key ids. Also the refresh interval while there is no key. */
     private static final long PAUSE_MILLIS = 1_000;
 
+    private static final long WARNING_INTERVAL_MILLIS = 60_000;
     private static final int UNKNOWN_IDS_MAX = 10_000;
+    private static final int LOGGED_CHARACTERS_MAX = 2_000;
 
     private final JwksSource source;
-    private final long refreshSeconds;
+    private final long refreshMillis;
     private final PluginContext context;
+    private final KeyCache cache;
     private final ReentrantLock reading = new ReentrantLock();
+    private final AtomicLong failures = new AtomicLong();
 
     /** The hashes of unknown key ids, each with whether a later read has confirmed that the key does not exist. */
     private final Map<Integer, Boolean> unknown = new ConcurrentHashMap<>();
 
-    private volatile Map<String, JWK> keys = Map.of();
     private volatile long nextReadMillis = Long.MIN_VALUE;
+    private volatile long lastSuccessMillis = Long.MIN_VALUE;
     private @Nullable Thread refresher;
+
+    // Guarded by the lock.
+    private String logged = "";
+    private long nextWarningMillis = Long.MIN_VALUE;
 
     SigningKeys(JwksSource source, long refreshSeconds, PluginContext context) {
         this.source = source;
-        this.refreshSeconds = refreshSeconds;
+        this.refreshMillis = 1000 * refreshSeconds;
         this.context = context;
+        this.cache = new KeyCache(refreshMillis);
     }
 
-    /** An unreachable URL does not stop the startup, because the server's other clients do not need it. */
+    /** An unreachable URL does not stop the startup, because the ensemble needs the member's vote. */
     @Override
     public void start() throws Exception {
         source.validate();
@@ -59,7 +66,7 @@ final class SigningKeys implements Lifecycle {
         refresher = context.threads("jwks").newThread(() -> {
             try {
                 while (true) {
-                    TimeUnit.SECONDS.sleep(refreshSeconds);
+                    Thread.sleep(cache.size() == 0 ? PAUSE_MILLIS : refreshMillis);
                     refresh();
                 }
             } catch (InterruptedException closed) {
@@ -69,60 +76,93 @@ final class SigningKeys implements Lifecycle {
         refresher.start();
     }
 
+    KeyCache cache() {
+        return cache;
+    }
+
+    Health readiness() {
+        return cache.size() > 0
+                ? new Health(true, "token signing keys are available")
+                : new Health(false, "there is no usable token signing key; see the server's log");
+    }
+
+    long failures() {
+        return failures.get();
+    }
+
+    /** Returns the time since the last successful read, or NaN if there was none. */
+    double ageSeconds() {
+        long last = lastSuccessMillis;
+        return last == Long.MIN_VALUE ? Double.NaN : (context.clock().monotonicMillis() - last) / 1e3;
+    }
+
     /**
-     * Returns a key, or empty if the issuer does not publish it.
+     * Returns the keys with an id, or none if the issuer does not publish it.
      *
      * @throws AuthUnavailableException if that is not known yet
      */
-    Optional<JWK> find(String id) {
-        if (!keys.containsKey(id)) {
+    List<KeyCache.Entry> find(String id) {
+        if (cache.withId(id).isEmpty()) {
             if (unknown.size() >= UNKNOWN_IDS_MAX) {
                 unknown.clear();
             }
             unknown.putIfAbsent(id.hashCode(), false);
-            if (context.clock().monotonicMillis() >= nextReadMillis) {
-                refresh();
-                nextReadMillis = context.clock().monotonicMillis() + PAUSE_MILLIS;
-            }
-            if (!unknown.getOrDefault(id.hashCode(), false) && !keys.containsKey(id)) {
+            refreshUnlessRecent();
+            if (!unknown.getOrDefault(id.hashCode(), false) && cache.withId(id).isEmpty()) {
                 throw new AuthUnavailableException("the token's key is unknown, and " + source + " cannot be read now");
             }
         }
-        return Optional.ofNullable(keys.get(id));
+        return cache.withId(id);
     }
 
-    /** Returns whether the issuer still publishes a key id. Does no I/O. */
-    boolean has(String id) {
-        return keys.containsKey(id);
+    /** Reads the keys on behalf of a client, at most once per second. */
+    void refreshUnlessRecent() {
+        if (context.clock().monotonicMillis() >= nextReadMillis) {
+            refresh();
+            nextReadMillis = context.clock().monotonicMillis() + PAUSE_MILLIS;
+        }
     }
 
-    private void refresh() {
+    /** Reads the keys, unless another thread is doing so. */
+    void refresh() {
         if (!reading.tryLock()) {
             return;
         }
         try {
             Set<Integer> requested = new HashSet<>(unknown.keySet());
-            keys.keySet().forEach(id -> requested.add(id.hashCode()));
-            Map<String, JWK> found = new HashMap<>();
-            // Symmetric keys have no public part, and are dropped here.
-            for (JWK key : source.read().toPublicJWKSet().getKeys()) {
-                if (!KeyUse.ENCRYPTION.equals(key.getKeyUse())) {
-                    found.put(Objects.requireNonNullElse(key.getKeyID(), ""), key);
-                }
-            }
-            if (!found.keySet().equals(keys.keySet()) || found.isEmpty()) {
-                LOG.info("Using the token signing keys {} from {}", found.keySet(), source);
-            }
-            keys = found;
+            cache.ids().forEach(id -> requested.add(id.hashCode()));
+            KeySet set = source.read();
+            lastSuccessMillis = context.clock().monotonicMillis();
+            cache.update(set.keys(), lastSuccessMillis);
             requested.forEach(id -> unknown.put(id, true));
+            log(set);
         } catch (IOException | ParseException | GeneralSecurityException | RuntimeException e) {
-            LOG.warn(
-                    "Cannot read the token signing keys from {}: {}. Keeping {} known keys",
-                    source,
-                    e.toString(),
-                    keys.size());
+            failures.incrementAndGet();
+            warn("Cannot read the token signing keys from " + source + ": " + e + ". Keeping " + cache.size()
+                    + " known keys");
         } finally {
             reading.unlock();
+        }
+    }
+
+    private void log(KeySet set) {
+        String ignored = set.ignored().isEmpty() ? "" : "; ignoring " + set.ignored();
+        String inUse = "Using the token signing keys " + cache.ids() + " from " + source + ignored;
+        if (set.keys().isEmpty()) {
+            warn("The key set " + source + " has no usable signing key" + ignored
+                    + ". Check auth.jwt.jwks and auth.jwt.algorithms");
+        } else if (!inUse.equals(logged)) {
+            logged = inUse;
+            LOG.info("{}", Escapes.mask(inUse, LOGGED_CHARACTERS_MAX));
+        }
+    }
+
+    private void warn(String message) {
+        long nowMillis = context.clock().monotonicMillis();
+        if (!message.equals(logged) || nowMillis >= nextWarningMillis) {
+            logged = message;
+            nextWarningMillis = nowMillis + WARNING_INTERVAL_MILLIS;
+            LOG.warn("{}", Escapes.mask(message, LOGGED_CHARACTERS_MAX));
         }
     }
 

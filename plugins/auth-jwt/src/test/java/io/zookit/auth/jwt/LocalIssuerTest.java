@@ -20,6 +20,7 @@ import io.zookit.tck.PluginUnderTest;
 import io.zookit.tck.TestClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -101,6 +102,7 @@ class LocalIssuerTest {
         issuer.start();
         settings = Tokens.settings("https://127.0.0.1:" + issuer.getAddress().getPort() + "/jwks");
         settings.put("refreshSeconds", "86400");
+        settings.put("fetchTimeoutMillis", "60000");
         settings.put("caFile", directory.resolve("ca").toString());
         settings.put(
                 "bearerFile",
@@ -137,13 +139,12 @@ class LocalIssuerTest {
     }
 
     @Test
-    void aNewKeyIsFetchedAndAWithdrawnOneGrantsNothing() throws Exception {
+    void aNewKeyIsFetchedWhenATokenNeedsIt() throws Exception {
         create().start();
         AuthStep.Identities old = login(RSA_KEY);
         published = Tokens.jwks(EC_KEY);
         assertEquals(List.of("alice"), login(EC_KEY).ids());
-        assertFalse(old.lasts().getAsBoolean());
-        assertEquals(List.of(), login(RSA_KEY).ids());
+        assertTrue(old.lasts().getAsBoolean());
         assertEquals(2, requests.get());
     }
 
@@ -173,6 +174,44 @@ class LocalIssuerTest {
         published = Tokens.jwks(RSA_KEY, EC_KEY);
         clock.forward(Duration.ofSeconds(1));
         assertEquals(List.of("alice"), login(EC_KEY).ids());
+    }
+
+    @Test
+    void theServerIsNotReadyUntilTheIssuerResponds() throws Exception {
+        published = "<html>";
+        create().start();
+        assertFalse(scheme.keys().readiness().good());
+        // Stops the periodic reads, which would compete with the one below.
+        scheme.close();
+        published = Tokens.jwks(RSA_KEY);
+        scheme.keys().refresh();
+        assertTrue(scheme.keys().readiness().good());
+    }
+
+    @Test
+    void aReadEndsAtItsTimeout() throws Exception {
+        try (ServerSocket silent = new ServerSocket(0, 1, ADDRESS.getAddress())) {
+            settings.put("jwks", "http://127.0.0.1:" + silent.getLocalPort());
+            settings.put("fetchTimeoutMillis", "1");
+            create().keys().refresh();
+            assertEquals(1, scheme.keys().failures());
+        }
+    }
+
+    @Test
+    void aSlowResponseIsDiscarded() {
+        for (int excess = 0; excess < 2; excess++) {
+            Duration delay = Duration.ofMillis(60_000 + excess);
+            issuer.createContext("/slow" + excess, exchange -> {
+                clock.forward(delay);
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(published.getBytes(UTF_8));
+                exchange.close();
+            });
+            settings.put("jwks", "https://127.0.0.1:" + issuer.getAddress().getPort() + "/slow" + excess);
+            create().keys().refresh();
+            assertEquals(excess, scheme.keys().failures());
+        }
     }
 
     @Test
