@@ -95,6 +95,7 @@ public final class Client implements AutoCloseable {
         Random random = new Random();
         ServerList servers = ServerList.parse(options.servers(), random);
         ClientSecurity security = ClientSecurity.of(options.properties());
+        Optional<TokenFile> tokenFile = TokenFile.of(options.properties());
         CallbackThread callbacks = new CallbackThread("zookit-client");
         StateListeners listeners = new StateListeners();
         ClientSession session = new ClientSession(options.withStateListener(listeners), servers, callbacks);
@@ -106,6 +107,7 @@ public final class Client implements AutoCloseable {
                     new SocketDriver(session, addresses, security, callbacks, random, timeout, RESPONSE_BYTES_MAX),
                     callbacks);
             Client client = new Client(servers, session, listeners, new SystemEnvironment(), driver);
+            tokenFile.ifPresent(file -> useTokens(file, session, driver, listeners));
             // Added last, so that change streams see a new state before the application does.
             listeners.add(options.stateListener());
             driver.start();
@@ -113,6 +115,22 @@ public final class Client implements AutoCloseable {
         } catch (IOException noSelector) {
             throw new UncheckedIOException("cannot open a selector", noSelector);
         }
+    }
+
+    /** Reads the file on a thread of its own, so that a slow file system does not delay pings. */
+    private static void useTokens(
+            TokenFile file, ClientSession session, SessionExecutor driver, StateListeners listeners) {
+        session.useToken(file.scheme(), file.token());
+        Thread watcher = new Thread(
+                () -> file.watch(token -> driver.execute(() -> session.useToken(file.scheme(), token))),
+                "zookit-client-token");
+        watcher.setDaemon(true);
+        listeners.add(state -> {
+            if (state.isFinal()) {
+                watcher.interrupt();
+            }
+        });
+        watcher.start();
     }
 
     /**

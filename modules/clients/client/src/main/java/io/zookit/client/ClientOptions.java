@@ -36,6 +36,15 @@ public record ClientOptions(
      */
     public static final String MOVE_SESSION = "zookit.client.moveSession";
 
+    /**
+     * The property that names a {@link TokenFile}. The client sends its token before any request on each connection, and again when the file
+     * changes. If a server rejects the token, the session ends with {@link SessionState#AUTH_FAILED}.
+     */
+    public static final String TOKEN_FILE = "zookit.client.tokenFile";
+
+    /** The property with the scheme of the {@link #TOKEN_FILE}; {@code jwt} by default. */
+    public static final String TOKEN_SCHEME = "zookit.client.tokenScheme";
+
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Creates options without a listener for connection failures. */

@@ -172,6 +172,15 @@ final class ClientSession {
         }
     }
 
+    /** Sends a token on this connection and all later ones, in place of the previous token. */
+    void useToken(String scheme, byte[] token) {
+        credentials.token(scheme, token);
+        // Nothing may follow a close request.
+        if (link == Link.UP && !stateHolder.isOver() && closeDeadline == NEVER) {
+            frames.write(Xid.AUTH, OpCode.AUTH, credentials.sendToken());
+        }
+    }
+
     /**
      * Closes the session, which deletes its ephemeral znodes.
      *

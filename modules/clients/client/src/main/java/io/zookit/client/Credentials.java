@@ -2,7 +2,6 @@ package io.zookit.client;
 
 import io.zookit.relay.RetainedCredentials;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,8 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The client's {@code addAuth} credentials, which are sent again on every connection until renewals replace them. */
 final class Credentials {
-    /** @param call the call of credentials that no server has accepted yet, or {@code null} */
-    private record Entry(byte[] body, @Nullable Call<Boolean> call) {}
+    /**
+     * @param call the call of credentials that no server has accepted yet, or {@code null}
+     * @param isToken whether the next token replaces these credentials
+     */
+    private record Entry(byte[] body, @Nullable Call<Boolean> call, boolean isToken) {}
 
     private final RetainedCredentials retained = new RetainedCredentials();
     /** The credentials that no server has accepted yet. */
@@ -21,23 +23,37 @@ final class Credentials {
     /** The entries sent on this connection that have no response yet, in order. */
     private final Deque<Entry> unacknowledged = new ArrayDeque<>();
 
+    /** The current content of the token file. */
+    private @Nullable Entry token;
+
     /**
      * Adds credentials.
      *
      * @param call completed when a server first accepts them
      */
     void add(String scheme, byte[] secret, Call<Boolean> call) {
-        JuteWriter body = new JuteWriter(64 + secret.length);
-        body.writeInt(0);
-        body.writeString(scheme);
-        body.writeBuffer(secret);
-        added.add(new Entry(body.toByteArray(), call));
+        added.add(new Entry(RetainedCredentials.body(scheme, secret), call, false));
+    }
+
+    /** Replaces the token. */
+    void token(String scheme, byte[] secret) {
+        token = new Entry(RetainedCredentials.body(scheme, secret), null, true);
+    }
+
+    /** Returns the request body of the token, to send on the current connection. */
+    byte[] sendToken() {
+        Entry current = Objects.requireNonNull(token);
+        unacknowledged.add(current);
+        return current.body();
     }
 
     /** Returns the request bodies of all entries, to send on a new connection. */
     List<byte[]> sendAll() {
         unacknowledged.clear();
-        retained.bodies().forEach(body -> unacknowledged.add(new Entry(body, null)));
+        if (token != null) {
+            unacknowledged.add(token);
+        }
+        retained.bodies().forEach(body -> unacknowledged.add(new Entry(body, null, false)));
         unacknowledged.addAll(added);
         return unacknowledged.stream().map(Entry::body).toList();
     }
@@ -58,7 +74,7 @@ final class Credentials {
     @Nullable
     Runnable accepted(long renewalKey) {
         Entry judged = unacknowledged.poll();
-        if (judged == null) {
+        if (judged == null || judged.isToken()) {
             return null;
         }
         retained.accepted(judged.body(), renewalKey);

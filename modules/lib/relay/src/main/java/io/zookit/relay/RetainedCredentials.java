@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,15 @@ public final class RetainedCredentials {
 
     /** Creates an empty set. */
     public RetainedCredentials() {}
+
+    /** Returns the body of an auth packet. */
+    public static byte[] body(String scheme, byte[] secret) {
+        JuteWriter body = new JuteWriter(64 + secret.length);
+        body.writeInt(0);
+        body.writeString(scheme);
+        body.writeBuffer(secret);
+        return body.toByteArray();
+    }
 
     /**
      * Records an accepted auth packet, whether it is new or was sent again.

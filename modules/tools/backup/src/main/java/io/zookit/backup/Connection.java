@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.SecureSockets;
 import io.zookit.client.SessionState;
+import io.zookit.client.TokenFile;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param servers {@code host:port,host:port/chroot}
  * @param credentials sent to the server with addauth
- * @param properties TLS and SASL settings, under the names of Apache ZooKeeper's system properties
+ * @param properties TLS and SASL settings, under the names of Apache ZooKeeper's system properties, and the token file
  */
 public record Connection(String servers, List<Credentials> credentials, Map<String, String> properties) {
     /** The environment variable for credentials, which keeps them out of the process list. */
@@ -27,7 +28,7 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
     static final String REFUSED = "Authentication failed: the server rejected the credentials.";
     /** The reason why a server with {@code enforce.auth.enabled} closes the session. */
     static final String REQUIRED = "The server requires authentication. Provide credentials for a scheme in its"
-            + " enforce.auth.schemes (--auth or ZK_AUTH), a SASL login or a client certificate.";
+            + " enforce.auth.schemes (--auth, ZK_AUTH or --token-file), a SASL login or a client certificate.";
 
     /**
      * @throws IllegalArgumentException if the connect string is invalid
@@ -44,13 +45,21 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
     /**
      * Returns the connection of a command line. Without credentials, it uses the property {@link #AUTH_VARIABLE}.
      *
-     * @throws IllegalArgumentException if the connect string or the credentials are malformed
+     * @throws IllegalArgumentException if the connect string or the credentials are malformed, or the token file is unusable
      */
     public static Connection of(String servers, List<String> credentials, Map<String, String> properties) {
+        var unused = TokenFile.of(properties);
         String inherited = properties.get(AUTH_VARIABLE);
         List<String> given =
                 credentials.isEmpty() && inherited != null && !inherited.isEmpty() ? List.of(inherited) : credentials;
         return new Connection(servers, given.stream().map(Credentials::parse).toList(), properties);
+    }
+
+    /** Returns a connection with the same credentials and token file, but without TLS or SASL. */
+    public Connection plaintext() {
+        Map<String, String> kept = new HashMap<>(properties);
+        kept.keySet().retainAll(List.of(ClientOptions.TOKEN_FILE, ClientOptions.TOKEN_SCHEME));
+        return new Connection(servers, credentials, kept);
     }
 
     /** Returns whether client properties enable TLS. */

@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.backup.BackupException;
 import io.zookit.backup.DamagedBackupException;
 import io.zookit.client.TlsOption;
+import io.zookit.client.TokenFile;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
@@ -116,7 +117,8 @@ public final class Main {
 
     /** Runs a command and exits with its exit code. */
     public static void main(String[] args) {
-        Map<String, String> properties = new HashMap<>(Config.processProperties());
+        Map<String, String> properties =
+                new HashMap<>(TokenFile.apply(Config.processProperties(), System.getenv(TokenFile.VARIABLE)));
         for (String name : List.of(ServerOptions.ENVIRONMENT, BackupFile.DIRECTORY_VARIABLE)) {
             String value = System.getenv(name);
             if (value != null) {

@@ -198,9 +198,7 @@ final class PurgeCommand extends ToolCommand {
                 .or(() -> LocalAddress.secure(data.config(), credentials.properties(tools.properties())))
                 .map(address -> credentials.connection(address, tools.properties(), commandLine()))
                 // The user's TLS settings do not apply to the plaintext port.
-                .map(given -> server != null || plaintext.isEmpty()
-                        ? given
-                        : new Connection(given.servers(), given.credentials()));
+                .map(given -> server != null || plaintext.isEmpty() ? given : given.plaintext());
     }
 
     private int retained() {

@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.backup.Connection;
+import io.zookit.client.TokenFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,13 @@ final class ServerOptions extends TlsOptions {
                     + ENVIRONMENT + ", which other users of the machine cannot see.")
     private List<String> credentials = new ArrayList<>();
 
+    @Option(names = TokenFile.OPTION, paramLabel = "FILE", description = TokenFile.DESCRIPTION)
+    private String tokenFile = "";
+
     /** Returns the connection settings for a connect string. */
     Connection connection(String servers, Map<String, String> properties, CommandLine line) {
         try {
-            return Connection.of(servers, credentials, properties(properties));
+            return Connection.of(servers, credentials, TokenFile.apply(properties(properties), tokenFile));
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(line, String.valueOf(wrong.getMessage()));
         }

@@ -45,10 +45,7 @@ final class ClusterSubtree implements Subtree {
     }
 
     private static ClientOptions rootOptions(Shell shell, String servers) {
-        int slash = servers.indexOf('/');
-        return shell.options()
-                .withServers(slash < 0 ? servers : servers.substring(0, slash))
-                .withStateListener(state -> {});
+        return shell.options(Shell.withoutChroot(servers)).withStateListener(state -> {});
     }
 
     /**

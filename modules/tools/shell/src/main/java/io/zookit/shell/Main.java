@@ -2,6 +2,7 @@ package io.zookit.shell;
 
 import io.zookit.client.ClientOptions;
 import io.zookit.client.TlsOption;
+import io.zookit.client.TokenFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class Main {
               -r                                          accept a read-only server
               -client-configuration FILE                  a properties file with TLS and SASL settings
               --cert FILE, --key FILE, --cacert FILE      connect over TLS (defaults ZK_CERT, ZK_KEY, ZK_CACERT)
+              --token-file FILE                           log in to -server with a token (default ZK_TOKEN_FILE)
               -waitforconnection                          ignored: commands always wait for the connection
               -h, --help                                  print this help
 
@@ -73,7 +75,9 @@ public final class Main {
         PrintStream err = plain ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
         System.exit(run(
                 List.of(args),
-                TlsOption.apply(properties(), option -> System.getenv(option.variable())),
+                TlsOption.apply(
+                        TokenFile.apply(properties(), System.getenv(TokenFile.VARIABLE)),
+                        option -> System.getenv(option.variable())),
                 settings,
                 new BufferedInputStream(System.in),
                 isTerminal(OUTPUT_TERMINAL_PROPERTY) ? TerminalOutput.escaping(out) : out,
@@ -242,15 +246,17 @@ public final class Main {
     /** Removes and parses the options that precede the command. */
     private static ClientOptions options(Deque<String> words, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
-        Map<String, String> tlsFiles = new HashMap<>();
+        Map<String, String> files = new HashMap<>();
         while (!words.isEmpty() && words.peek().startsWith("-") && !isHelp(words.peek())) {
             String option = words.pop();
             if (option.equals(Arguments.END_OF_OPTIONS)) {
                 break;
             }
             String[] nameAndValue = option.split("=", 2);
-            if (Stream.of(TlsOption.values()).anyMatch(each -> each.option().equals(nameAndValue[0]))) {
-                tlsFiles.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : value(option, words));
+            if (nameAndValue[0].equals(TokenFile.OPTION)
+                    || Stream.of(TlsOption.values())
+                            .anyMatch(each -> each.option().equals(nameAndValue[0]))) {
+                files.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : value(option, words));
                 continue;
             }
             options = switch (option) {
@@ -267,7 +273,8 @@ public final class Main {
                                     + " is not a valid option. The options are -server, -timeout, -r, -client-configuration and -waitforconnection");
             };
         }
-        return options.withProperties(TlsOption.apply(options.properties(), each -> tlsFiles.get(each.option())));
+        return options.withProperties(TlsOption.apply(
+                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option())));
     }
 
     private static boolean isHelp(String word) {

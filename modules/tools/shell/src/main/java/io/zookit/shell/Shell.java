@@ -341,7 +341,7 @@ final class Shell implements AutoCloseable {
     private Client open(String where) {
         try {
             return Client.connect(
-                    options.withServers(where).withStateListener(this::changed).withTroubleListener(this::warn));
+                    options(where).withStateListener(this::changed).withTroubleListener(this::warn));
         } catch (IllegalArgumentException failure) {
             if (!(failure.getCause() instanceof CredentialNotFoundException)) {
                 throw failure;
@@ -375,9 +375,17 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    /** Returns the client options, for connections to other servers. */
-    ClientOptions options() {
-        return options;
+    /** Returns the client options for a connect string. Only the servers on the command line get the token. */
+    ClientOptions options(String where) {
+        Map<String, String> properties = new HashMap<>(options.properties());
+        if (!withoutChroot(where).equals(withoutChroot(options.servers()))) {
+            properties.remove(ClientOptions.TOKEN_FILE);
+        }
+        return options.withServers(where).withProperties(properties);
+    }
+
+    static String withoutChroot(String servers) {
+        return servers.split("/", 2)[0];
     }
 
     Settings settings() {

@@ -2,6 +2,7 @@ package io.zookit.takeover;
 
 import io.zookit.backup.Connection;
 import io.zookit.client.TlsOption;
+import io.zookit.client.TokenFile;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.takeover.LiveEnvironment.Purpose;
 import io.zookit.wire.Endpoint;
@@ -46,6 +47,7 @@ public final class Main {
         System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
         Optional.ofNullable(System.getenv(Connection.AUTH_VARIABLE))
                 .ifPresent(value -> properties.put(Connection.AUTH_VARIABLE, value));
+        properties.putAll(TokenFile.apply(Map.of(), System.getenv(TokenFile.VARIABLE)));
         System.exit(execute(
                 words, TlsOption.apply(properties, option -> System.getenv(option.variable())), System.out, input));
     }
@@ -90,7 +92,9 @@ public final class Main {
         boolean interactive = !parsed.hasMatchedOption("--yes");
         long timeoutMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", TIMEOUT_SECONDS));
         Connection connection = Connection.of(
-                addresses.get(0).toString(), parsed.matchedOptionValue("--auth", List.<String>of()), properties);
+                addresses.get(0).toString(),
+                parsed.matchedOptionValue("--auth", List.<String>of()),
+                TokenFile.apply(properties, parsed.matchedOptionValue(TokenFile.OPTION, "")));
         Environment environment = new LiveEnvironment(
                 connection, commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
         Takeover takeover = new Takeover(addresses, environment, timeoutMillis);
@@ -163,6 +167,9 @@ public final class Main {
                 .paramLabel("SCHEME:SECRET")
                 .description("Credentials for reading the membership; repeatable. Default: the environment variable "
                         + Connection.AUTH_VARIABLE + ".")
+                .build());
+        command.addOption(text(TokenFile.OPTION, TokenFile.DESCRIPTION).toBuilder()
+                .paramLabel("FILE")
                 .build());
         for (TlsOption each : TlsOption.values()) {
             command.addOption(text(each.option(), each.description()).toBuilder()
