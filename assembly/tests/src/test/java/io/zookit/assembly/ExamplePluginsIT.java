@@ -10,12 +10,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.state.ConnectionState;
+import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -200,6 +206,83 @@ class ExamplePluginsIT {
                 tool("read", PATH, "--data", member.configuration()).expect(0, SECRET);
                 assertNothingReadable(member.data());
             }
+        }
+    }
+
+    @Test
+    void anUnchangedCuratorClientUsesTheRotatingTokenOfItsGateway() throws Exception {
+        Path token = projectToken("first");
+        List<ConnectionState> states = new CopyOnWriteArrayList<>();
+        try (Ensemble ensemble = Ensemble.ofOurs(directory.resolve("tokens"), 3)
+                .with(with("mapdb"))
+                .with("enforce.auth.enabled=true", "enforce.auth.schemes=jwt")) {
+            ensemble.members().forEach(member -> member.runs(made));
+            ensemble.startAll().awaitLeader();
+            try (GatewayProcess gateway = new GatewayProcess(
+                            directory, ensemble.connectString(), List.of(), "--token-file=" + token, "--share-token");
+                    CuratorFramework curator = CuratorFrameworkFactory.builder()
+                            .connectString(gateway.connectString())
+                            .ensembleTracker(false)
+                            .retryPolicy(new RetryNTimes(0, 0))
+                            .build()) {
+                curator.getConnectionStateListenable().addListener((client, state) -> states.add(state));
+                curator.start();
+                curator.create()
+                        .withMode(CreateMode.EPHEMERAL)
+                        .withACL(Collections.singletonList(new ACL(ZooDefs.Perms.ALL, new Id("jwt", "second"))))
+                        .forPath(PATH, Client.bytes(SECRET));
+                assertFalse(reads(curator));
+
+                projectToken("second");
+                Waiting.until(() -> reads(curator), () -> "the gateway sends the new token");
+
+                gateway.awaitMetric("sessions", 1);
+                ensemble.members().stream()
+                        .filter(member -> gateway.metric("sessions{member=\"" + member.connectString() + "\"}") == 1)
+                        .findFirst()
+                        .orElseThrow()
+                        .kill();
+                assertTrue(reads(curator));
+                gateway.awaitMetric("moves_total", 1);
+                assertEquals(List.of(ConnectionState.CONNECTED), states);
+                assertFalse(gateway.process().text().contains(Files.readString(token)));
+
+                String shell =
+                        Distribution.built().directory().resolve("bin/zkCli.sh").toString();
+                ToolRun.of(
+                                directory,
+                                Map.of(),
+                                List.of(
+                                        shell,
+                                        "--token-file",
+                                        token.toString(),
+                                        "-server",
+                                        ensemble.connectString(),
+                                        "get",
+                                        PATH))
+                        .expect(0, SECRET);
+                ToolRun.tool(
+                                directory,
+                                Map.of("ZK_TOKEN_FILE", token.toString()),
+                                "backup",
+                                ensemble.connectString(),
+                                "tokens.zkb")
+                        .expect(0);
+            }
+        }
+    }
+
+    /** Replaces the token file atomically, as Kubernetes does. */
+    private Path projectToken(String user) throws Exception {
+        Path next = Files.write(directory.resolve("token.next"), issuer.token(user, "shop", HOUR));
+        return Files.move(next, directory.resolve("token"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static boolean reads(CuratorFramework curator) throws Exception {
+        try {
+            return SECRET.equals(Client.text(curator.getData().forPath(PATH)));
+        } catch (KeeperException.NoAuthException denied) {
+            return false;
         }
     }
 

@@ -8,7 +8,6 @@ import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +40,10 @@ final class ConnectionState {
     /** How many of those events the current member has sent. */
     private int received;
 
+    /** The frame of the relay's latest accepted token, or an empty array. */
+    private byte[] token = new byte[0];
+
+    private boolean restoringToken;
     private long cursor;
     private int flags;
     private long bytes;
@@ -129,6 +132,8 @@ final class ConnectionState {
             pin("the member has rejected the session with error " + error);
         } else if (request.kind() == Kind.AUTH && response.remaining() > 0) {
             pin("an authentication with challenges cannot be repeated");
+        } else if (request.isToken()) {
+            token = request.frame();
         } else if (request.kind() == Kind.AUTH) {
             credentials.accepted(Arrays.copyOfRange(request.frame(), BODY, request.frame().length), zxid);
         } else if (request.kind() == Kind.READ) {
@@ -162,6 +167,7 @@ final class ConnectionState {
         watches.clear();
         firedByRestore.clear();
         credentials.clear();
+        token = new byte[0];
     }
 
     /** Returns why the client could notice a move now, or {@code null} if it could not. */
@@ -204,22 +210,21 @@ final class ConnectionState {
         received = 0;
         restoring.clear();
         restoring.addAll(credentials.bodies());
-        restoring.forEach(body -> member.accept(authPacket(body)));
+        restoringToken = token.length > 0;
+        if (restoringToken) {
+            member.accept(token);
+        }
+        restoring.forEach(body -> member.accept(Request.authPacket(body)));
         watches.restore(member);
         requests.resend(watches.setWatches(Xid.RELAY_RESUME, List.of()), member);
     }
 
-    private static byte[] authPacket(byte[] body) {
-        return ByteBuffer.allocate(BODY + body.length)
-                .putInt(BODY - Integer.BYTES + body.length)
-                .putInt(Xid.AUTH)
-                .putInt(OpCode.AUTH.code())
-                .put(body)
-                .array();
-    }
-
     /** Returns whether a response belongs to an auth packet of {@link #replay}. */
     boolean restoredCredential(long renewalKey) {
+        if (restoringToken) {
+            restoringToken = false;
+            return true;
+        }
         byte[] body = restoring.poll();
         if (body != null && pinned == null) {
             credentials.accepted(body, renewalKey);
@@ -232,6 +237,6 @@ final class ConnectionState {
     }
 
     long bytes() {
-        return bytes + credentials.bytes() + watches.bytes() + firedByRestore.bytes() + ticket.length;
+        return bytes + credentials.bytes() + watches.bytes() + firedByRestore.bytes() + ticket.length + token.length;
     }
 }

@@ -10,8 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A client's request that has no response yet. */
-record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis) {
+/**
+ * A request that has no response yet.
+ *
+ * @param isToken whether the relay sends it on the client's behalf; the client does not get the response
+ */
+record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken) {
     // The opcodes of ClickHouse Keeper.
     static final int FILTERED_LIST = 500;
     static final int CHECK_NOT_EXISTS = 501;
@@ -48,7 +52,7 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         if (xid == Xid.NOTIFICATION || (xid <= Xid.RELAY_NOTICE && xid >= Xid.RELAY_RESUME)) {
             throw new WireFormatException("a request has the reserved xid " + xid);
         }
-        return new Request(frame, xid, opcode, kindOf(opcode), now);
+        return new Request(frame, xid, opcode, kindOf(opcode), now, false);
     }
 
     /** Returns a ping of the relay itself, whose response the client does not get. */
@@ -58,7 +62,21 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
                 .putInt(Xid.PING)
                 .putInt(OpCode.PING.code())
                 .array();
-        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now);
+        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now, false);
+    }
+
+    /** Returns an auth packet of the relay itself. */
+    static Request token(byte[] body, long now) {
+        return new Request(authPacket(body), Xid.AUTH, OpCode.AUTH.code(), Kind.AUTH, now, true);
+    }
+
+    static byte[] authPacket(byte[] body) {
+        return ByteBuffer.allocate(3 * Integer.BYTES + body.length)
+                .putInt(2 * Integer.BYTES + body.length)
+                .putInt(Xid.AUTH)
+                .putInt(OpCode.AUTH.code())
+                .put(body)
+                .array();
     }
 
     boolean isKeepAlive() {

@@ -48,6 +48,9 @@ public final class SessionRelay<M> {
     private boolean adopted;
     private String closeDetail = "";
 
+    /** The body of the auth packet that precedes the client's next request, or {@code null}. */
+    private byte @Nullable [] nextToken;
+
     // The member connection.
     private Phase phase = Phase.NEW;
     private @Nullable M member;
@@ -88,11 +91,33 @@ public final class SessionRelay<M> {
             if (phase == Phase.NEW) {
                 open(ConnectRequest.read(Frames.payload(frame)), now);
             } else if (phase != Phase.CLOSED) {
-                stream.requests().add(Request.of(frame, now), handshake().timeoutMillis());
+                Request request = Request.of(frame, now);
+                // An auth packet would abort a SASL exchange.
+                if (request.kind() != Request.Kind.SASL) {
+                    queueToken(now);
+                }
+                stream.requests().add(request, handshake().timeoutMillis());
                 sendRequests();
             }
         } catch (WireFormatException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid frame from the client: " + malformed.getMessage());
+        }
+    }
+
+    /**
+     * Authenticates the session on the client's behalf, in place of the previous token. The client sees no response. The token is sent after the
+     * connect request, or else before the client's next request or ping, so that renewals do not keep the session of a frozen client alive.
+     *
+     * @param body a {@linkplain RetainedCredentials#body body}, which must not be modified afterwards
+     */
+    public void useToken(byte[] body) {
+        nextToken = body;
+    }
+
+    private void queueToken(long now) {
+        if (nextToken != null) {
+            stream.requests().add(Request.token(nextToken, now), handshake().timeoutMillis());
+            nextToken = null;
         }
     }
 
@@ -110,6 +135,7 @@ public final class SessionRelay<M> {
             throw new WireFormatException("the client is itself a relay");
         }
         begin(request, now);
+        queueToken(now);
         attempt(now);
     }
 
@@ -214,6 +240,9 @@ public final class SessionRelay<M> {
     private void progressed(SessionStream.Progress progress, long now) {
         if (progress == SessionStream.Progress.NOT_RESTORED) {
             close(CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches");
+        } else if (progress == SessionStream.Progress.TOKEN_REJECTED) {
+            // Passing AuthFailed on would make the client give up its session, although the next token may be valid.
+            close(CloseCause.CLOSED_BY_MEMBER, "the member has rejected the shared token; its log gives the reason");
         } else if (progress == SessionStream.Progress.SESSION_CLOSED) {
             close(CloseCause.SESSION_ENDED, "the client has closed its session");
         } else if (progress == SessionStream.Progress.REPLAYED && phase == Phase.REPLAYING) {

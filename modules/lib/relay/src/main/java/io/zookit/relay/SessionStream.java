@@ -20,6 +20,8 @@ final class SessionStream {
         REPLAYED,
         /** The member has rejected a credential or a watch. */
         NOT_RESTORED,
+        /** The member has not accepted the token of the relay. */
+        TOKEN_REJECTED,
         SESSION_CLOSED
     }
 
@@ -86,6 +88,10 @@ final class SessionStream {
         }
         state.completed(request, zxid, error, reader);
         resends = 0;
+        if (request.isToken()) {
+            // A response with a body is a challenge, to which the relay cannot respond.
+            return error == 0 && reader.remaining() == 0 ? Progress.NONE : Progress.TOKEN_REJECTED;
+        }
         effects.sendToClient(request.authenticates() && zxid < 0 && !passesRenewalKeys ? withoutZxid(frame) : frame);
         return request.is(OpCode.CLOSE_SESSION) && error == 0 ? Progress.SESSION_CLOSED : Progress.NONE;
     }

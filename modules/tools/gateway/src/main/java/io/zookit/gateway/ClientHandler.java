@@ -97,7 +97,12 @@ final class ClientHandler implements ByteReceiver {
             } else if (usesPlainMembers()) {
                 proxy(false);
             } else {
-                upstream = new RelayedSession(gateway, this, forwardedClient(), request.timeoutMillis());
+                upstream = new RelayedSession(
+                        gateway,
+                        this,
+                        forwardedClient(),
+                        gateway.options().sharesToken(connection.peer()),
+                        request.timeoutMillis());
             }
         } catch (WireFormatException | CertificateEncodingException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid connect request: " + malformed.getMessage());

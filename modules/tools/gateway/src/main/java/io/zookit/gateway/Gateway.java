@@ -1,5 +1,6 @@
 package io.zookit.gateway;
 
+import io.zookit.relay.RetainedCredentials;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.ConnectionHandler;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -31,6 +33,9 @@ final class Gateway implements ConnectionHandler {
     private final Map<String, Long> nextWarningMillis = new HashMap<>();
     private final GatewayMemory memory;
     private int nextNumber = new SplittableRandom().nextInt();
+
+    /** The body of the auth packet with the shared token, or {@code null} for none. */
+    private volatile byte @Nullable [] token;
 
     /** @param bytesMax the limit on the requests, responses, watches and credentials that all connections hold */
     Gateway(GatewayOptions options, Transport transport, long bytesMax) {
@@ -57,6 +62,16 @@ final class Gateway implements ConnectionHandler {
 
     GatewayMemory memory() {
         return memory;
+    }
+
+    /** Sets the token that sessions send from now on. Thread-safe. */
+    void shareToken(String scheme, byte[] secret) {
+        token = RetainedCredentials.body(scheme, secret);
+    }
+
+    /** Returns the body of the auth packet with the shared token; the same array until the token is renewed. */
+    byte @Nullable [] token() {
+        return token;
     }
 
     long responseBytesMax() {

@@ -1,12 +1,16 @@
 package io.zookit.gateway;
 
+import io.zookit.client.ClientOptions;
 import io.zookit.client.SecureSockets;
+import io.zookit.client.TokenFile;
 import io.zookit.config.Config;
 import io.zookit.relay.RelayOptions;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.Endpoint;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,6 +24,7 @@ import picocli.CommandLine.ParseResult;
  * @param config the settings of the listeners and the plugins
  * @param memberTls the TLS settings for member connections, or {@code null} for plaintext
  * @param privateCertificate whether the gateway has a certificate that its clients must not benefit from
+ * @param tokenFile the token that loopback clients get, or {@code null} for none
  */
 record GatewayOptions(
         List<Endpoint> servers,
@@ -27,6 +32,7 @@ record GatewayOptions(
         Config config,
         @Nullable SecureSockets memberTls,
         boolean privateCertificate,
+        @Nullable TokenFile tokenFile,
         boolean allowPlainProxy,
         boolean discovery,
         int connectionsMax,
@@ -54,6 +60,14 @@ record GatewayOptions(
                                         + ")."),
                         OptionSpec.builder("--share-certificate")
                                 .description("Give loopback clients without a certificate that of the gateway."),
+                        valued(
+                                TokenFile.OPTION,
+                                "FILE",
+                                String.class,
+                                "File with a token, which is read again when it changes."),
+                        valued("--token-scheme", "SCHEME", String.class, "Authentication scheme of that token (jwt)."),
+                        OptionSpec.builder("--share-token")
+                                .description("Authenticate loopback clients without a certificate with that token."),
                         OptionSpec.builder("--allow-plain-proxy")
                                 .description(
                                         "Also use servers without gateway support, which see the gateway's identity."),
@@ -88,10 +102,30 @@ record GatewayOptions(
                 config(parsed, file),
                 file.memberTls(),
                 certificate && !shared,
+                tokenFile(parsed),
                 parsed.hasMatchedOption("--allow-plain-proxy"),
                 !parsed.hasMatchedOption("--no-discovery"),
                 number(parsed, "--max-connections", 10_000, 1, 1_000_000),
                 new RelayOptions(silenceMillis / 4, silenceMillis, usual.retainedBytesMax()));
+    }
+
+    private static @Nullable TokenFile tokenFile(ParseResult parsed) {
+        String file = parsed.matchedOptionValue(TokenFile.OPTION, "");
+        if (!parsed.hasMatchedOption("--share-token")) {
+            require(
+                    !parsed.hasMatchedOption(TokenFile.OPTION) && !parsed.hasMatchedOption("--token-scheme"),
+                    "--token-file and --token-scheme need --share-token, which gives every loopback client that identity.");
+            return null;
+        }
+        require(!file.isEmpty(), "--share-token needs --token-file.");
+        require(
+                !parsed.hasMatchedOption("--allow-plain-proxy"),
+                "--share-token excludes --allow-plain-proxy, because a plain proxy cannot add a token.");
+        Map<String, String> properties = new HashMap<>(Map.of(ClientOptions.TOKEN_FILE, file));
+        if (parsed.hasMatchedOption("--token-scheme")) {
+            properties.put(ClientOptions.TOKEN_SCHEME, parsed.matchedOptionValue("--token-scheme", ""));
+        }
+        return TokenFile.of(properties).orElseThrow();
     }
 
     private static Config config(ParseResult parsed, GatewayFile file) {
@@ -129,8 +163,16 @@ record GatewayOptions(
 
     /** Returns whether a client's identity must be forwarded, because the gateway's own identity would differ from it. */
     boolean mustForward(PeerFacts client) {
-        return privateCertificate
-                || !client.certificates().isEmpty()
-                || !client.remoteAddress().getAddress().isLoopbackAddress();
+        return privateCertificate || !mayShare(client);
+    }
+
+    /** Returns whether a client gets the gateway's token. */
+    boolean sharesToken(PeerFacts client) {
+        return tokenFile != null && mayShare(client);
+    }
+
+    private static boolean mayShare(PeerFacts client) {
+        return client.certificates().isEmpty()
+                && client.remoteAddress().getAddress().isLoopbackAddress();
     }
 }

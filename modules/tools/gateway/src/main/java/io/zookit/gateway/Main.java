@@ -1,5 +1,6 @@
 package io.zookit.gateway;
 
+import io.zookit.client.TokenFile;
 import io.zookit.config.Config;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
@@ -59,6 +60,10 @@ public final class Main {
         Runtime.getRuntime().addShutdownHook(new Thread(running::close, "zookit-shutdown"));
 
         Gateway gateway = new Gateway(options, transport, Runtime.getRuntime().maxMemory() / 4);
+        TokenFile tokenFile = options.tokenFile();
+        if (tokenFile != null) {
+            shareTokens(tokenFile, gateway, running);
+        }
         MemberMonitor monitor = new MemberMonitor(options, found -> transport.execute(() -> gateway.update(found)));
         monitor.query();
         ScheduledExecutorService timer =
@@ -90,5 +95,13 @@ public final class Main {
             SystemdNotifier.notifyReady();
         }
         monitor.run();
+    }
+
+    private static void shareTokens(TokenFile file, Gateway gateway, ClosingStack running) {
+        gateway.shareToken(file.scheme(), file.token());
+        Thread watcher = new NamedThreads("gateway", "token")
+                .newThread(() -> file.watch(token -> gateway.shareToken(file.scheme(), token)));
+        running.push(watcher::interrupt);
+        watcher.start();
     }
 }

@@ -79,7 +79,7 @@ final class MemberMonitor {
                 .filter(Objects::nonNull)
                 .toList();
         EnsembleConfig config = status.config();
-        List<Report> reports = new ArrayList<>();
+        List<EnsembleStatus.Member> usable = new ArrayList<>();
         for (EnsembleStatus.Member member : status.members()) {
             Endpoint endpoint = member.address();
             boolean removed =
@@ -88,9 +88,15 @@ final class MemberMonitor {
                     && !removed
                     && !isSpareAddress(member, endpoint, status)
                     && (options.discovery() || given.contains(endpoint))) {
-                reports.add(report(member, endpoint));
+                usable.add(member);
             }
         }
+        // A member with a plugin that is not ready is better than none: it may serve the clients that do not need it.
+        boolean anyReady = usable.stream()
+                .anyMatch(member -> acceptsSessions(member) && !member.report().hasUnreadyPlugin());
+        List<Report> reports = usable.stream()
+                .map(member -> report(member, anyReady && member.report().hasUnreadyPlugin()))
+                .toList();
         outage = reports.stream().noneMatch(Report::serving);
         listener.accept(reports);
     }
@@ -109,11 +115,19 @@ final class MemberMonitor {
         return member.id() != null || member.report().text(MemberStatus.Field.STATE) != null;
     }
 
-    private Report report(EnsembleStatus.Member member, Endpoint endpoint) {
-        boolean serving = member.state() == MemberState.SERVING && !member.draining();
+    private static boolean acceptsSessions(EnsembleStatus.Member member) {
+        return member.state() == MemberState.SERVING && !member.draining();
+    }
+
+    private Report report(EnsembleStatus.Member member, boolean avoided) {
+        Endpoint endpoint = Objects.requireNonNull(member.address());
+        boolean serving = acceptsSessions(member) && !avoided;
         boolean plain = serving && member.report().text(MemberStatus.Field.RELAY) == null;
         String text = (member.draining() ? "draining" : member.state().text())
                 + (member.detail() == null ? "" : " (" + member.detail() + ")");
+        if (avoided) {
+            text += " with a plugin that is not ready";
+        }
         if (plain) {
             text += " without gateway support"
                     + (options.allowPlainProxy() ? "" : "; using it requires --allow-plain-proxy");

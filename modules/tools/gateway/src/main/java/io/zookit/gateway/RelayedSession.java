@@ -27,6 +27,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     private final int number;
     private final int requestBytesMax;
     private final FrameBudget.Share share;
+    private final boolean sharesToken;
+
+    /** The token that the relay has been given last. */
+    private byte @Nullable [] token;
 
     /** The length of the request that waits for memory, or -1. */
     private long unreadLength = -1;
@@ -42,10 +46,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             Gateway gateway,
             ClientHandler client,
             RelayConnect.@Nullable ForwardedClient forwarded,
+            boolean sharesToken,
             int timeoutMillis) {
         this.share = gateway.memory().newShare();
         this.gateway = gateway;
         this.client = client;
+        this.sharesToken = sharesToken;
         this.number = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
         this.relay = new SessionRelay<>(gateway.options().relay().forSessionTimeout(timeoutMillis), this, forwarded);
@@ -70,6 +76,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     public void fromClient(ByteBuffer bytes) {
         long now = gateway.nowMillis();
         unreadLength = -1;
+        byte[] current = sharesToken ? gateway.token() : null;
+        if (current != null && current != token) {
+            token = current;
+            relay.useToken(current);
+        }
         while (client.isOpen()
                 && admits(bytes)
                 && hasFrame(bytes, requestBytesMax, "a request exceeds the gateway's jute.maxbuffer")) {
