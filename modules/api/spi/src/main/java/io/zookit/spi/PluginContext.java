@@ -1,7 +1,7 @@
 package io.zookit.spi;
 
-import io.zookit.spi.metrics.Health;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
@@ -65,9 +65,10 @@ public interface PluginContext {
      * status is degraded. The server still votes and serves the clients that reach it. Call this while the plugin is
      * being created.
      *
-     * @param check must be fast, thread-safe and free of I/O. Anyone who can reach the probe can read its reason
+     * @param check returns why the plugin is not ready, or empty if it is. Must be fast, thread-safe and free of I/O.
+     *     Anyone who can reach the probe can read the reason
      */
-    default void readinessCheck(Supplier<Health> check) {}
+    default void readinessCheck(Supplier<Optional<String>> check) {}
 
     /** Returns the division of the server's memory. A plugin sizes its buffers by it, because the server may not have the whole JVM. */
     default MemoryBudget memoryBudget() {

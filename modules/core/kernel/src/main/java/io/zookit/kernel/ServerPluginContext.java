@@ -8,9 +8,9 @@ import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
-import io.zookit.spi.metrics.Health;
 import io.zookit.spi.metrics.Metric;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
@@ -56,7 +56,7 @@ record ServerPluginContext(
     }
 
     @Override
-    public void readinessCheck(Supplier<Health> check) {
+    public void readinessCheck(Supplier<Optional<String>> check) {
         readiness.add(plugin, check);
     }
 

@@ -14,7 +14,6 @@ import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.AuthStep;
-import io.zookit.spi.metrics.Health;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.MetricsExporter;
 import io.zookit.spi.metrics.MetricsExporterProvider;
@@ -28,6 +27,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -74,17 +74,17 @@ class PluginReportsTest {
 
     @Test
     void aFailingCheckFailsTheProbeButClientsAreServed() throws IOException {
-        AtomicReference<Health> health = new AtomicReference<>(new Health(false, "no\nkeys"));
-        try (ZookitServer server = start(context -> context.readinessCheck(health::get));
+        AtomicReference<Optional<String>> failure = new AtomicReference<>(Optional.of("no\nkeys"));
+        try (ZookitServer server = start(context -> context.readinessCheck(failure::get));
                 RawClient client = RawClient.open(server.clientAddress())) {
             assertFalse(watched.readiness().good());
             assertTrue(watched.readiness().reason().endsWith("is not ready: no?keys"), watched.readiness()::reason);
             assertTrue(watched.life().good());
             assertTrue(status(server).hasUnreadyPlugin());
             assertEquals(0, client.getData("/", false).error());
-            health.set(null);
+            failure.set(null);
             assertFalse(watched.readiness().good());
-            health.set(new Health(true, "ready"));
+            failure.set(Optional.empty());
             assertTrue(watched.readiness().good());
             assertFalse(status(server).hasUnreadyPlugin());
         }

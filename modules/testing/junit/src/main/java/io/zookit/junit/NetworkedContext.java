@@ -5,8 +5,8 @@ import io.zookit.spi.PeerSockets;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
-import io.zookit.spi.metrics.Health;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
@@ -50,7 +50,7 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     }
 
     @Override
-    public void readinessCheck(Supplier<Health> check) {
+    public void readinessCheck(Supplier<Optional<String>> check) {
         context.readinessCheck(check);
     }
 

@@ -60,7 +60,7 @@ public final class JwtSchemeProvider implements AuthSchemeProvider {
                 new JwksSource(required(settings, "jwks"), algorithms(settings), settings, context.clock()),
                 settings.number("refreshSeconds", 1, 86_400),
                 context);
-        context.readinessCheck(keys::readiness);
+        context.readinessCheck(keys::readinessFailure);
         context.gauge("signing_keys", "Number of token signing keys in use.", keys.cache()::size);
         context.gauge("key_set_age_seconds", "Time since the key set was last read successfully.", keys::ageSeconds);
         context.counter("key_set_failures_total", "Number of failed attempts to read the key set.", keys::failures);

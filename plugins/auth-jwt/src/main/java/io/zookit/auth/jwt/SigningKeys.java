@@ -4,13 +4,13 @@ import io.zookit.model.Escapes;
 import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.auth.AuthUnavailableException;
-import io.zookit.spi.metrics.Health;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.text.ParseException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -80,10 +80,11 @@ final class SigningKeys implements Lifecycle {
         return cache;
     }
 
-    Health readiness() {
+    /** Returns why no token can be verified, or empty if there is a key. */
+    Optional<String> readinessFailure() {
         return cache.size() > 0
-                ? new Health(true, "token signing keys are available")
-                : new Health(false, "there is no usable token signing key; see the server's log");
+                ? Optional.empty()
+                : Optional.of("there is no usable token signing key; see the server's log");
     }
 
     long failures() {

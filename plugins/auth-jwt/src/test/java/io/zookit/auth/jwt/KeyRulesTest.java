@@ -103,10 +103,10 @@ class KeyRulesTest {
         publishAfter(60_000);
         publishAfter(59_999);
         assertTrue(alice.lasts().getAsBoolean());
-        assertTrue(scheme.keys().readiness().good());
+        assertTrue(scheme.keys().readinessFailure().isEmpty());
         publishAfter(1);
         assertFalse(alice.lasts().getAsBoolean());
-        assertFalse(scheme.keys().readiness().good());
+        assertFalse(scheme.keys().readinessFailure().isEmpty());
         assertFalse(exchange.reauthenticateWhen().getAsBoolean());
 
         publishAfter(1, RSA_KEY);

@@ -180,12 +180,12 @@ class LocalIssuerTest {
     void theServerIsNotReadyUntilTheIssuerResponds() throws Exception {
         published = "<html>";
         create().start();
-        assertFalse(scheme.keys().readiness().good());
+        assertFalse(scheme.keys().readinessFailure().isEmpty());
         // Stops the periodic reads, which would compete with the one below.
         scheme.close();
         published = Tokens.jwks(RSA_KEY);
         scheme.keys().refresh();
-        assertTrue(scheme.keys().readiness().good());
+        assertTrue(scheme.keys().readinessFailure().isEmpty());
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.zookit.kernel.diagnostics;
 
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.model.Escapes;
-import io.zookit.spi.metrics.Health;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,13 +16,10 @@ public final class ReadinessChecks {
 
     private final List<Registered> all = new CopyOnWriteArrayList<>();
 
-    private record Registered(PluginName plugin, Supplier<Health> check) {
+    private record Registered(PluginName plugin, Supplier<Optional<String>> check) {
         Optional<String> failure() {
             try {
-                Health health = check.get();
-                return health.good()
-                        ? Optional.empty()
-                        : Optional.of(Escapes.mask(health.reason(), REASON_CHARACTERS_MAX));
+                return check.get().map(reason -> Escapes.mask(reason, REASON_CHARACTERS_MAX));
             } catch (Throwable broken) {
                 LOG.debug("The readiness check of plugin {} failed", plugin, broken);
                 // The message could contain secrets, and the probe is not authenticated.
@@ -33,7 +29,7 @@ public final class ReadinessChecks {
     }
 
     /** Adds a check. */
-    public void add(PluginName plugin, Supplier<Health> check) {
+    public void add(PluginName plugin, Supplier<Optional<String>> check) {
         all.add(new Registered(plugin, check));
     }
 

@@ -20,10 +20,10 @@ public final class GatewayMistakes {
                     List.of(new Edit(
                             "relay",
                             "SessionRelay",
-                            "stream.requests().add(Request.of(frame, now), handshake().timeoutMillis());",
+                            "Request request = Request.of(frame, now);",
                             "if (Request.of(frame, now).is(io.zookit.model.OpCode.PING)) { effects.sendToClient(java.nio.ByteBuffer.allocate(20)"
                                     + ".putInt(16).putInt(Xid.PING).array()); return; }"
-                                    + " stream.requests().add(Request.of(frame, now), handshake().timeoutMillis());"))),
+                                    + " Request request = Request.of(frame, now);"))),
             Map.entry(
                     Mutant.MOVE_IGNORES_A_NEWER_CONNECTION,
                     List.of(new Edit("pipeline", "MoveHistory", "MoveRecords.supersedes(other, token)", "false"))),
