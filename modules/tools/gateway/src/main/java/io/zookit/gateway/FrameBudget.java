@@ -1,34 +1,61 @@
 package io.zookit.gateway;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Admits the frames of all sessions by their announced lengths, before they are read. A session's requests may take as much as is still unused, so
- * one session gets half of the limit, and the largest are paused first. A request that stops arriving gives up its reservation, so that a stalled
- * client delays nobody. The transport limits the bytes that have arrived.
+ * Admits the frames of all sessions by their announced lengths, before they are read.
+ *
+ * <ul>
+ *   <li>A session's requests may take as much as is still unused, so one session gets half of the limit, and the largest are paused first.
+ *   <li>Sessions without a pending request are admitted in order of arrival, and before the others.
+ *   <li>Each session has an <em>overdraft</em> beyond the limit, so that pings and short requests pass long ones.
+ *   <li>A request that arrives slowly gives up its reservation. The transport limits the bytes that have arrived.
+ * </ul>
  */
 final class FrameBudget {
-    /** A session may exceed its share by this much, so that its pings are still read. */
-    private static final int OVERDRAFT_BYTES = 2 << 10;
+    /** The overdraft of a session if the others have used up theirs. It holds some pings. */
+    private static final int OVERDRAFT_BYTES_MIN = 2 << 10;
 
     private static final int REQUEST_OVERHEAD_BYTES = 128;
 
     /** A response up to this length is always collected. */
     private static final int SHORT_RESPONSE_BYTES = 8 << 10;
 
-    /** A request keeps its reservation while this many bytes arrive within each {@link #STALL_MILLIS}. */
-    static final int PROGRESS_BYTES = 16 << 10;
-
+    /** A request keeps its reservation while a quarter of it arrives within this time. */
     static final int STALL_MILLIS = 500;
+
     private static final long UNCHECKED = Long.MAX_VALUE;
 
     private final LongSupplier freeBytes;
+
+    /** The sessions that wait for their only request, with its size. */
+    private final Map<Share, Long> waiting = new LinkedHashMap<>();
+
     private long requestBytes;
+    private long allOverdraftBytes;
     private long responseBytes;
 
     /** @param freeBytes the memory for all buffers */
     FrameBudget(LongSupplier freeBytes) {
         this.freeBytes = freeBytes;
+    }
+
+    /** A request may also have a copy in the output for its member. */
+    private long unusedBytes() {
+        return freeBytes.getAsLong() / 3 - requestBytes;
+    }
+
+    private long overdraftBytesMax() {
+        return Math.max(OVERDRAFT_BYTES_MIN, (freeBytes.getAsLong() / 12 - allOverdraftBytes) / 8);
+    }
+
+    private void admitWaiting() {
+        while (!waiting.isEmpty() && unusedBytes() > 0) {
+            Map.Entry<Share, Long> next = waiting.entrySet().iterator().next();
+            next.getKey().reserve(next.getValue());
+        }
     }
 
     /** The part of one session. */
@@ -45,10 +72,40 @@ final class FrameBudget {
 
         /** Like {@link #admitsRequest(long)}, for a request of which some bytes have arrived. */
         boolean admitsRequest(long length, long receivedBytes) {
-            if (receivedBytes >= length || receivedBytes - progressBytes >= PROGRESS_BYTES) {
+            if (receivedBytes >= length || receivedBytes - progressBytes >= length / 4) {
                 progressed(receivedBytes);
             }
             return stalled || admitsRequest(length);
+        }
+
+        /** Returns whether the next request may be read. It then stays admitted until {@link #requestArrived}, unless it is slow. */
+        boolean admitsRequest(long length) {
+            admitWaiting();
+            long bytes = length + REQUEST_OVERHEAD_BYTES;
+            if (arrivingBytes > 0) {
+                return true;
+            } else if (pendingBytes < unusedBytes()) {
+                reserve(bytes);
+            } else if (overdraftBytes + bytes <= overdraftBytesMax()) {
+                reserve(bytes);
+                overdraft(overdraftBytes + bytes);
+            } else if (pendingBytes == 0) {
+                waiting.put(this, bytes);
+            }
+            return arrivingBytes > 0;
+        }
+
+        private void reserve(long bytes) {
+            if (!waiting.isEmpty()) {
+                waiting.remove(this);
+            }
+            arrivingBytes = bytes;
+            requestBytes += bytes;
+        }
+
+        private void overdraft(long bytes) {
+            allOverdraftBytes += bytes - overdraftBytes;
+            overdraftBytes = bytes;
         }
 
         private void progressed(long receivedBytes) {
@@ -57,7 +114,7 @@ final class FrameBudget {
             stalled = false;
         }
 
-        /** Releases the reservation of a request that has stopped arriving. Call this regularly. */
+        /** Releases the reservation of a request that arrives too slowly. Call this regularly. */
         void checkProgress(long nowMillis) {
             if (arrivingBytes == 0) {
                 return;
@@ -65,26 +122,11 @@ final class FrameBudget {
             stallMillis = Math.min(stallMillis, nowMillis + STALL_MILLIS);
             if (nowMillis >= stallMillis) {
                 requestBytes -= arrivingBytes;
+                overdraft(Math.min(overdraftBytes, pendingBytes));
                 arrivingBytes = 0;
+                stallMillis = UNCHECKED;
                 stalled = true;
             }
-        }
-
-        /** Returns whether the next request may be read. It then stays admitted until {@link #requestArrived}. */
-        boolean admitsRequest(long length) {
-            if (arrivingBytes == 0) {
-                long bytes = length + REQUEST_OVERHEAD_BYTES;
-                // A request may also have a copy in the output for its member.
-                if (pendingBytes >= freeBytes.getAsLong() / 3 - requestBytes) {
-                    if (overdraftBytes + bytes > OVERDRAFT_BYTES) {
-                        return false;
-                    }
-                    overdraftBytes += bytes;
-                }
-                arrivingBytes = bytes;
-                requestBytes += bytes;
-            }
-            return true;
         }
 
         void requestArrived() {
@@ -95,7 +137,7 @@ final class FrameBudget {
 
         /** Sets the memory of the requests that have arrived and have no response yet. */
         void pending(long bytes) {
-            overdraftBytes = Math.max(0, overdraftBytes - Math.max(0, pendingBytes - bytes));
+            overdraft(Math.max(0, overdraftBytes - Math.max(0, pendingBytes - bytes)));
             requestBytes += bytes - pendingBytes;
             pendingBytes = bytes;
         }
@@ -116,8 +158,10 @@ final class FrameBudget {
         }
 
         void release() {
+            waiting.remove(this);
             requestArrived();
             pending(0);
+            overdraft(0);
             responseEnded();
         }
     }
