@@ -134,7 +134,7 @@ public final class DecodeStage {
                 return tooLong(connection, length);
             }
             boolean needsReservation = oversized || length > PausedConnections.UNRESERVED_FRAME_BYTES;
-            if (needsReservation && !reserve(connection, length, bytes.remaining() - LENGTH_BYTES)) {
+            if (needsReservation && !reserve(connection, length, bytes)) {
                 return false;
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
@@ -190,7 +190,8 @@ public final class DecodeStage {
     }
 
     /** Returns whether the rest of a frame may be read now. Otherwise pauses or closes its connection. */
-    private boolean reserve(ClientConnection connection, int length, int receivedBytes) {
+    private boolean reserve(ClientConnection connection, int length, ByteBuffer bytes) {
+        int receivedBytes = bytes.remaining() - LENGTH_BYTES;
         FrameReservations frames = paused.frames(length);
         if (!frames.isReserved(connection)) {
             long bytesMax = length > frameBytesMax ? largeReadBytesMax() : memory.frameBytesMax();
@@ -205,7 +206,7 @@ public final class DecodeStage {
                 return false;
             }
         }
-        return frames.reserve(connection, length, receivedBytes);
+        return frames.reserve(connection, length, receivedBytes, bytes.isDirect());
     }
 
     /** Returns whether a frame is within a limit of the free heap. Otherwise closes its connection. */

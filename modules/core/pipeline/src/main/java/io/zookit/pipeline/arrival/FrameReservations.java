@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * A budget for frames that are still arriving. A transport buffers a frame until it is complete, so the frame reserves
  * its announced length here before the rest is read. Reservations are granted in order of arrival, and a frame that
  * exceeds the whole budget is admitted alone. A client that stalls in its frame while others wait is reported, so that
- * it can be disconnected. Thread-safe.
+ * it can be disconnected. One that is merely slow moves to a second budget of the same size, so that faster ones pass it. Thread-safe.
  */
 final class FrameReservations {
     /** A client that sends less than this within the stall timeout is too slow. */
@@ -21,12 +21,18 @@ final class FrameReservations {
     /** The stall timeout for a silent client is halved at most this often. */
     private static final int HALVINGS_MAX = 5;
 
+    /** A frame is slow once others have waited for it for this fraction of the stall timeout. */
+    private static final int SLOW_DIVISOR = 10;
+
     private static final class Reservation {
         final int length;
         int receivedBytes;
         int progressBytes;
         int silentChecks;
         int slowChecks;
+        int awaitedChecks;
+        boolean isDirect;
+        boolean isSlow;
 
         Reservation(int length) {
             this.length = length;
@@ -48,6 +54,7 @@ final class FrameReservations {
     private final Map<ClientConnection, Reservation> receiving = new LinkedHashMap<>();
     private final Map<ClientConnection, Integer> waiting = new LinkedHashMap<>();
     private long reservedBytes;
+    private long slowBytes;
     private volatile boolean hasWaiters;
 
     /** Rises with each stalled frame and falls with each completed one, so that a queue of stalled clients drains quickly. */
@@ -61,8 +68,12 @@ final class FrameReservations {
         return receiving.containsKey(connection);
     }
 
-    /** Returns whether a frame may be received. If not, pauses its connection until {@link #admitWaiting} returns it. */
-    synchronized boolean reserve(ClientConnection connection, int length, int receivedBytes) {
+    /**
+     * Returns whether a frame may be received. If not, pauses its connection until {@link #admitWaiting} returns it.
+     *
+     * @param isDirect whether the frame is outside the heap, which has no room for the second budget
+     */
+    synchronized boolean reserve(ClientConnection connection, int length, int receivedBytes, boolean isDirect) {
         Reservation own = receiving.get(connection);
         if (own == null && waiting.isEmpty() && fits(length)) {
             own = grant(connection, length);
@@ -74,11 +85,12 @@ final class FrameReservations {
             return false;
         }
         own.received(receivedBytes);
+        own.isDirect = isDirect;
         return true;
     }
 
     private boolean fits(int length) {
-        return receiving.isEmpty() || reservedBytes + length <= budgetBytes.getAsLong();
+        return reservedBytes == 0 || reservedBytes + length <= budgetBytes.getAsLong();
     }
 
     private Reservation grant(ClientConnection connection, int length) {
@@ -92,7 +104,8 @@ final class FrameReservations {
     synchronized void release(ClientConnection connection) {
         Reservation own = receiving.remove(connection);
         if (own != null) {
-            reservedBytes -= own.length;
+            reservedBytes -= own.isSlow ? 0 : own.length;
+            slowBytes -= own.isSlow ? own.length : 0;
             halvings = connection.isClosed() ? halvings : Math.max(0, halvings - 1);
         }
         waiting.remove(connection);
@@ -120,10 +133,20 @@ final class FrameReservations {
                 own.slowChecks = 0;
             } else if (++own.slowChecks >= checks || ++own.silentChecks > checks >> halvings) {
                 stalled.add(connection);
+            } else if (++own.awaitedChecks > checks / SLOW_DIVISOR) {
+                markSlow(own);
             }
         });
         halvings = Math.min(HALVINGS_MAX, halvings + stalled.size());
         return stalled;
+    }
+
+    private void markSlow(Reservation own) {
+        if (own.isDirect && !own.isSlow && slowBytes + own.length <= budgetBytes.getAsLong()) {
+            own.isSlow = true;
+            slowBytes += own.length;
+            reservedBytes -= own.length;
+        }
     }
 
     /** Returns the paused connections whose frames fit now. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The connections that are not read because the request ring is full or their next request has no memory. Transport
@@ -21,6 +20,9 @@ public final class PausedConnections {
 
     private static final int MEDIUM_FRAME_BYTES = 64 << 10;
 
+    /** A longer frame requires a raised {@code jute.maxbuffer}. */
+    private static final int LARGE_FRAME_BYTES = 2 << 20;
+
     /** A connection that waits for memory, and the length of its next request. */
     private record Waiter(ClientConnection connection, int length) {}
 
@@ -32,9 +34,11 @@ public final class PausedConnections {
     private final Queue<ClientConnection> withSomeSlots = new ConcurrentLinkedQueue<>();
     private final Queue<Waiter> withoutMemory = new ConcurrentLinkedQueue<>();
 
-    // Separate queues keep medium frames from waiting behind large ones.
+    // Separate queues keep frames from waiting behind much larger ones.
     private final FrameReservations mediumFrames;
     private final FrameReservations largeFrames;
+    private final FrameReservations hugeFrames;
+    private final List<FrameReservations> allFrames;
     private final LargeWriteQueue largeWrites = new LargeWriteQueue();
 
     private boolean starving;
@@ -43,11 +47,16 @@ public final class PausedConnections {
         this.memory = memory;
         this.mediumFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
         this.largeFrames = new FrameReservations(memory::arrivingBytesMax);
+        this.hugeFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
+        this.allFrames = List.of(mediumFrames, largeFrames, hugeFrames);
     }
 
     /** Returns the reservations for frames of a length. */
     FrameReservations frames(int length) {
-        return length <= MEDIUM_FRAME_BYTES ? mediumFrames : largeFrames;
+        if (length <= MEDIUM_FRAME_BYTES) {
+            return mediumFrames;
+        }
+        return length <= LARGE_FRAME_BYTES ? largeFrames : hugeFrames;
     }
 
     LargeWriteQueue largeWrites() {
@@ -57,8 +66,7 @@ public final class PausedConnections {
     /** Releases what a connection has reserved for its next frame, because it is closed or closing. */
     void closed(ClientConnection connection) {
         largeWrites.abandon(connection);
-        mediumFrames.release(connection);
-        largeFrames.release(connection);
+        allFrames.forEach(frames -> frames.release(connection));
     }
 
     void awaitSlot(ClientConnection connection, boolean gotSome) {
@@ -77,8 +85,7 @@ public final class PausedConnections {
         resumeAll(withoutSlot);
         resumeAll(withSomeSlots);
         if (anyWaitsForFrame()) {
-            mediumFrames.admitWaiting().forEach(PausedConnections::resume);
-            largeFrames.admitWaiting().forEach(PausedConnections::resume);
+            allFrames.forEach(frames -> frames.admitWaiting().forEach(PausedConnections::resume));
         }
         starving = false;
         if (!withoutMemory.isEmpty()) {
@@ -127,14 +134,13 @@ public final class PausedConnections {
     }
 
     private boolean anyWaitsForFrame() {
-        return mediumFrames.hasWaiters() || largeFrames.hasWaiters();
+        return mediumFrames.hasWaiters() || largeFrames.hasWaiters() || hugeFrames.hasWaiters();
     }
 
     /** Calls a consumer for each connection that waits for memory. */
     public void forEachWaitingForMemory(Consumer<ClientConnection> consumer) {
         withoutMemory.forEach(waiter -> consumer.accept(waiter.connection()));
-        mediumFrames.waiting().forEach(consumer);
-        largeFrames.waiting().forEach(consumer);
+        allFrames.forEach(frames -> frames.waiting().forEach(consumer));
         largeWrites.waiting().forEach(consumer);
     }
 
@@ -143,7 +149,8 @@ public final class PausedConnections {
      * their memory. Counting calls keeps a pause of the server from being mistaken for an idle client.
      */
     public List<ClientConnection> stalledInFrame(int checks) {
-        return Stream.concat(mediumFrames.stalled(checks).stream(), largeFrames.stalled(checks).stream())
+        return allFrames.stream()
+                .flatMap(frames -> frames.stalled(checks).stream())
                 .toList();
     }
 }
