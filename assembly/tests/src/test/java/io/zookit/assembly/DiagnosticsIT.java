@@ -121,10 +121,10 @@ class DiagnosticsIT {
     void aSlowDiskShowsInTheRequestsThatWaitForIt() throws Exception {
         assumeTrue(SlowDisk.isAvailable(), SlowDisk.MISSING);
         try (Client client = ensemble.connect(ensemble.address(2))) {
-            Files.writeString(syncMillis, "" + SLOW_SYNC_MILLIS);
+            SlowDisk.setDelay(syncMillis, SLOW_SYNC_MILLIS);
             client.zk().create("/shop/slow", Client.bytes("confidential"), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         } finally {
-            Files.writeString(syncMillis, "0");
+            SlowDisk.setDelay(syncMillis, 0);
         }
 
         ToolRun slow = run(manual.next("Slow requests"));
@@ -165,6 +165,10 @@ class DiagnosticsIT {
         run(operator + "slow $SERVERS");
 
         ensemble.shell(operator + "read /shop --server $SERVERS").expect(3, "bypasses all ACLs");
+        // A server's own files serve only its own ensemble.
+        String undelete = operator + "--config $CONFIG_DIR undelete --list --server ";
+        run(undelete + "$SERVERS").expect(0, "Reading the history in ");
+        ensemble.shell(undelete + "127.0.0.1:" + Server.freePort()).expect(3, "add --data");
         ensemble.shell(operator + "purge --server $SERVERS").expect(3, "bypasses all ACLs");
     }
 

@@ -51,8 +51,13 @@ final class SlowDisk {
 
     /** Sets the duration of a member's syncs, including those in progress. */
     void setSyncMillis(Member member, int millis) throws IOException {
-        Path next = Files.writeString(directory.resolve("sync-millis.new"), Integer.toString(millis));
-        Files.move(next, file(member), ATOMIC_MOVE);
+        setDelay(file(member), millis);
+    }
+
+    /** Replaces the file that holds a delay. A sync fails if it finds the file empty, so it is never written in place. */
+    static void setDelay(Path file, int millis) throws IOException {
+        Path next = Files.writeString(file.resolveSibling("sync-millis.new"), Integer.toString(millis));
+        Files.move(next, file, ATOMIC_MOVE);
     }
 
     private Path file(Member member) {

@@ -51,6 +51,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -145,9 +146,6 @@ public final class Pipeline implements AutoCloseable {
                 port::bound,
                 port::secure);
         this.administration = new Administration(inspection, facts, stages.propose, stages.snapshots);
-        PurgeJob purge = new PurgeJob(stages.snapshots, parts.storage(), administration::takeSnapshotToReclaim);
-        clients.jobs.register(MemberQuery.Kind.PURGE, purge);
-        clients.jobs.register(MemberQuery.Kind.RECLAIM, purge);
         this.logReader = parts.workers().read("log", stages.logRing, stages.log, new StopOnException());
     }
 
@@ -266,9 +264,20 @@ public final class Pipeline implements AutoCloseable {
         return clients.queries.submit(serverId, query);
     }
 
-    /** Sets the job that runs the history queries of operators. */
-    public void history(MemberJob job) {
-        clients.jobs.register(MemberQuery.Kind.HISTORY, job);
+    /**
+     * Lets operators read the history and purge.
+     *
+     * @param afterPurge runs each time that an operator's purge has deleted files
+     */
+    public void enableJobs(MemberJob history, Runnable afterPurge) {
+        IntConsumer retain = count -> {
+            stages.snapshots.purge(count);
+            afterPurge.run();
+        };
+        PurgeJob purge = new PurgeJob(retain, parts.storage(), administration::takeSnapshotToReclaim);
+        clients.jobs.register(MemberQuery.Kind.HISTORY, history);
+        clients.jobs.register(MemberQuery.Kind.PURGE, purge);
+        clients.jobs.register(MemberQuery.Kind.RECLAIM, purge);
     }
 
     /** Sets the reloader that authorized clients can invoke. */

@@ -256,6 +256,16 @@ final class ServerHistory implements HistoryAccess, MemberJob {
         });
     }
 
+    /** Deletes the indexes of log files that were purged. */
+    void deleteOutdatedIndexes() {
+        StorageArchive archive = archives.get();
+        IndexDirectory indexes = indexes(archive);
+        if (indexes != null) {
+            indexes.retain(archive.segments());
+            indexes.failure().ifPresent(LOG::warn);
+        }
+    }
+
     private @Nullable IndexDirectory indexes(StorageArchive archive) {
         return archive.sortedTables()
                 .map(tables -> new IndexDirectory(indexDirectory, tables, created -> {}))

@@ -202,7 +202,7 @@ public final class ZookitServer implements AutoCloseable {
                 new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock());
         watched.setHistory(history);
         watched.serves(pipeline, transport, new NamedThreads(name, "status"));
-        pipeline.history(history);
+        pipeline.enableJobs(history, history::deleteOutdatedIndexes);
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);
             running.push(pauses.start(new NamedThreads(name, "pause-monitor"))::stop);

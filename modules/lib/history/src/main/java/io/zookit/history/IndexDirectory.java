@@ -105,7 +105,7 @@ public final class IndexDirectory {
     }
 
     /** Deletes the index files of all segments that are not in the list. */
-    void retain(List<Segment> segments) {
+    public void retain(List<Segment> segments) {
         if (!Files.isDirectory(directory)) {
             return;
         }

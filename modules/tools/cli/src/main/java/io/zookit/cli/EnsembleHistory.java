@@ -9,9 +9,11 @@ import io.zookit.spi.storage.HistoryException;
 import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,15 @@ final class EnsembleHistory implements AutoCloseable {
 
     /** A member that takes longer to describe its history, for example because its disk is stalled, is not chosen. */
     private static final long PROBE_MILLIS = 10_000;
+
+    /** Thrown if the ensemble cannot run a query, although the files of a member might serve it. The message is safe to print. */
+    static final class UnavailableException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        UnavailableException(String message) {
+            super(message);
+        }
+    }
 
     private record Candidate(long member, boolean lags, HistoryRange range) {
         long unbrokenFromZxid() {
@@ -35,6 +46,10 @@ final class EnsembleHistory implements AutoCloseable {
     private final PrintWriter err;
     private @Nullable QuerySession session;
     private long member;
+    private boolean lags;
+
+    /** The members whose history begins earlier than that of the first choice, but has a gap. */
+    private final Queue<Candidate> older = new ArrayDeque<>();
 
     /** Creates the object without connecting. */
     EnsembleHistory(EnsembleAccess ensemble, @Nullable Long requestedMember, PrintWriter err) {
@@ -43,19 +58,25 @@ final class EnsembleHistory implements AutoCloseable {
         this.err = err;
     }
 
-    /** Runs a query, and then prints its warnings. */
+    /**
+     * Runs a query, and then prints its warnings. If the member does not have what the query needs, tries those whose history begins earlier.
+     *
+     * @throws UnavailableException if the ensemble cannot run it
+     */
     <T> T query(Function<HistoryQueries, T> query) {
         try {
             if (session == null) {
                 session = QuerySession.open(ensemble);
-                member = choose(session, session.members(requestedMember));
+                choose(session, session.members(requestedMember));
             }
-            RemoteHistory history = history(session, member, Long.MAX_VALUE);
-            T result = query.apply(history);
-            history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
-            return result;
+            return query(session, query);
         } catch (QueryException failed) {
-            throw new ToolException("Cannot read the history of server " + member + ": " + reason(failed) + ".");
+            throw new UnavailableException(
+                    "Cannot read the history of server " + member + ": " + reason(failed) + ". Repeat the command.");
+        } catch (ToolException failed) {
+            throw failed.exitCode() == Main.EXIT_INVALID
+                    ? failed
+                    : new UnavailableException(String.valueOf(failed.getMessage()));
         } catch (InterruptedException interrupted) {
             throw interrupted();
         } finally {
@@ -63,9 +84,34 @@ final class EnsembleHistory implements AutoCloseable {
         }
     }
 
-    private long choose(QuerySession through, List<Long> members) {
+    private <T> T query(QuerySession through, Function<HistoryQueries, T> query) {
+        RemoteHistory history = history(through, member, Long.MAX_VALUE);
+        try {
+            T result = query.apply(history);
+            history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
+            return result;
+        } catch (HistoryException failure) {
+            if (failure.reason() == HistoryException.Reason.TOO_LARGE) {
+                throw new UnavailableException(reason(failure) + ".");
+            } else if (failure.reason() != HistoryException.Reason.NOT_FOUND || older.isEmpty()) {
+                throw failure;
+            }
+            err.println(reason(failure) + ".");
+            use(older.remove());
+            return query(through, query);
+        }
+    }
+
+    /** Returns whether the log of the chosen member lacks transactions that it has applied. */
+    boolean lags() {
+        return lags;
+    }
+
+    private void choose(QuerySession through, List<Long> members) {
+        member = members.get(0);
         if (members.size() == 1) {
-            return members.get(0);
+            lags = history(through, member, Long.MAX_VALUE).lags();
+            return;
         }
         List<Candidate> candidates = new ArrayList<>();
         for (long each : members) {
@@ -77,15 +123,28 @@ final class EnsembleHistory implements AutoCloseable {
             }
         }
         // Of equal candidates the first wins, which is the connected member.
-        long best = candidates.stream()
-                .min(Comparator.comparing(Candidate::lags)
-                        .thenComparingLong(Candidate::unbrokenFromZxid)
-                        .thenComparingLong(candidate -> candidate.range().fromZxid()))
-                .map(Candidate::member)
-                .orElse(members.get(0));
-        err.println("Reading the history of server " + best + ".");
+        candidates.sort(Comparator.comparing(Candidate::lags)
+                .thenComparingLong(Candidate::unbrokenFromZxid)
+                .thenComparingLong(candidate -> candidate.range().fromZxid()));
+        if (candidates.isEmpty()) {
+            return;
+        }
+        use(candidates.get(0));
+        for (Candidate other : candidates) {
+            if (!other.lags()
+                    && other.range().fromZxid() < candidates.get(0).range().fromZxid()) {
+                older.add(other);
+                err.println("Server " + other.member() + " also has older changes; --member " + other.member()
+                        + " reads them. " + other.range());
+            }
+        }
+    }
+
+    private void use(Candidate chosen) {
+        member = chosen.member();
+        lags = chosen.lags();
+        err.println("Reading the history of server " + member + ".");
         err.flush();
-        return best;
     }
 
     private static RemoteHistory history(QuerySession through, long serverId, long timeoutMillis) {

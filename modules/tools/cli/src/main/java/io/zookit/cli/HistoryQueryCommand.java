@@ -5,6 +5,7 @@ import io.zookit.history.HistoryQueries;
 import io.zookit.history.Moment;
 import io.zookit.model.Escapes;
 import io.zookit.spi.storage.HistoryException;
+import io.zookit.wire.Endpoint;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -61,9 +62,9 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws IOException {
         PrintWriter out = line().getOut();
-        try (EnsembleHistory remote = remoteHistory()) {
-            ensemble = remote;
-            return run(out);
+        try {
+            EnsembleHistory remote = remoteHistory();
+            return remote == null ? run(out) : runRemotely(remote, out);
         } catch (HistoryException failure) {
             throw new ToolException(
                     Escapes.controls(String.valueOf(failure.getMessage())),
@@ -103,29 +104,38 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
         return false;
     }
 
-    final <T> T query(Function<HistoryQueries, T> query) {
-        if (ensemble != null) {
-            try {
-                return ensemble.query(query);
-            } catch (ToolException | HistoryException failure) {
-                useLocalFiles(failure);
-            }
-        }
-        return source.query(tools(), line().getErr(), query);
+    /** Returns whether the command itself finds out if the history lacks the changes that it needs. */
+    boolean checksLag() {
+        return false;
     }
 
-    /** Continues with the data of this machine's server if the ensemble cannot serve its history. Otherwise rethrows the failure. */
-    private void useLocalFiles(RuntimeException failure) {
-        boolean isResult =
-                failure instanceof HistoryException query && query.reason() != HistoryException.Reason.TOO_LARGE;
-        if (isResult || !writes() || member != null) {
-            throw failure;
+    final <T> T query(Function<HistoryQueries, T> query) {
+        return ensemble != null ? ensemble.query(query) : source.query(tools(), line().getErr(), query);
+    }
+
+    /** Runs the command with the ensemble's history. If that is unavailable, starts again with the files of a member on this machine. */
+    private int runRemotely(EnsembleHistory remote, PrintWriter out) throws IOException {
+        try (remote) {
+            ensemble = remote;
+            int exitCode = run(out);
+            if (remote.lags() && !checksLag()) {
+                line().getErr()
+                        .println("warning: The log of that member lacks the newest changes. Its disk may be stalled.");
+                return Math.max(exitCode, Main.EXIT_FINDINGS);
+            }
+            return exitCode;
+        } catch (EnsembleHistory.UnavailableException failure) {
+            DataLocation local = source.localData(tools())
+                    .filter(place -> writes()
+                            && member == null
+                            && LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))
+                    .orElseThrow(() -> new ToolException(failure.getMessage()
+                            + (writes() ? " To read the history from a member's files instead, add --data." : "")));
+            line().getErr().println(failure.getMessage() + " Reading the history in " + local.text() + " instead.");
+            line().getErr().flush();
         }
-        DataLocation local = source.localData(tools()).orElseThrow(() -> failure);
-        line().getErr()
-                .println(Escapes.controls(
-                        failure.getMessage() + " Reading the history in " + local.text() + " instead."));
         ensemble = null;
+        return run(out);
     }
 
     /** Parses the value of an option that limits a query. */

@@ -47,6 +47,11 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         return true;
     }
 
+    @Override
+    boolean checksLag() {
+        return true;
+    }
+
     /** Runs a task in a session with the running servers, and returns its exit code. */
     final int connected(RestoreTarget.Task<Integer> task) throws IOException {
         return RestoreTarget.run(connection(), "Run the command again: it continues where it stopped.", task);

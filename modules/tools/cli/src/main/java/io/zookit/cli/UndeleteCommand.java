@@ -4,6 +4,7 @@ import io.zookit.history.DeletedSubtree;
 import io.zookit.history.Deletion;
 import io.zookit.history.History;
 import io.zookit.history.HistoryQueries;
+import io.zookit.history.HistoryRange;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.RankedDeletions;
@@ -77,6 +78,11 @@ final class UndeleteCommand extends LiveRestoreCommand {
         return connected(session -> undelete(session, limit, pauseMillis, out));
     }
 
+    @Override
+    boolean checksLag() {
+        return !list;
+    }
+
     private int list(String top, @Nullable Moment limit, long pauseMillis, PrintWriter out) {
         RankedDeletions found = query(history -> {
             RankedDeletions ranked = history.rankedDeletions(top, limit, pauseMillis);
@@ -86,6 +92,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
             List<Deletion> newest = history.deletions(top, limit, pauseMillis);
             return new RankedDeletions(newest, List.of(), ranked.total() - newest.size());
         });
+        HistoryRange range = query(HistoryQueries::range);
         for (Deletion each : found.deletions()) {
             out.println(HistoryCommand.time(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
                     + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
@@ -95,8 +102,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
             out.println(group.deletions() + " more deletions of " + group.znodes() + " znodes below "
                     + HistoryText.printable(group.parent()) + " (--ungrouped lists them)");
         }
-        out.println(
-                found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + query(HistoryQueries::range));
+        out.println(found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + range);
         if (found.omitted() > 0) {
             out.println("note: The list is truncated, and lacks " + found.omitted()
                     + " deletions. Specify a deeper PATH, or use --before.");

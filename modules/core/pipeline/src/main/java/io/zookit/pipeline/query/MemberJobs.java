@@ -19,18 +19,23 @@ import org.slf4j.LoggerFactory;
  * <p>Used only by the state thread, except for {@link #register} and {@link #close}.
  */
 public final class MemberJobs implements TimedTask, AutoCloseable {
+    /** The limit for each kind, so that history queries cannot keep an operator from freeing disk space. */
     static final int JOBS_MAX = 4;
+
     static final int IDLE_MILLIS_MAX = 15_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberJobs.class);
 
     private record Started(JobOutput output, long polledMillis) {}
 
+    /** A job counts toward the limit until its thread has ended and its output is fetched. */
+    private record Running(long id, MemberQuery.Kind kind, Thread thread) {}
+
     private final ServerClock clock;
     private final ThreadFactory threads;
     private final Map<MemberQuery.Kind, MemberJob> kinds = new ConcurrentHashMap<>();
     private final Map<Long, Started> started = new ConcurrentHashMap<>();
-    private final List<Thread> running = new CopyOnWriteArrayList<>();
+    private final List<Running> running = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
     private long nextId;
 
@@ -49,17 +54,17 @@ public final class MemberJobs implements TimedTask, AutoCloseable {
     /** Starts the job of a query, and returns the query's result. */
     synchronized Map<String, ?> start(MemberQuery query) {
         MemberJob job = kinds.get(query.kind());
-        running.removeIf(thread -> !thread.isAlive());
+        running.removeIf(each -> !each.thread().isAlive() && !started.containsKey(each.id()));
         if (job == null || closed) {
             return MemberQueries.failure("it is starting or stopping");
-        } else if (Math.max(started.size(), running.size()) >= JOBS_MAX) {
-            return MemberQueries.failure(JOBS_MAX + " other history queries or purges are running; retry later");
+        } else if (running.stream().filter(each -> each.kind() == query.kind()).count() >= JOBS_MAX) {
+            return MemberQueries.failure("it is running " + JOBS_MAX + " such commands already");
         }
         JobOutput output = new JobOutput();
         Thread thread = threads.newThread(() -> run(job, query, output));
         thread.start();
-        running.add(thread);
         long id = nextId++;
+        running.add(new Running(id, query.kind(), thread));
         started.put(id, new Started(output, clock.monotonicMillis()));
         return Map.of("job", Long.toString(id));
     }
@@ -125,8 +130,8 @@ public final class MemberJobs implements TimedTask, AutoCloseable {
         }
         started.values().forEach(job -> job.output().cancel());
         try {
-            for (Thread thread : running) {
-                thread.join();
+            for (Running each : running) {
+                each.thread().join();
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

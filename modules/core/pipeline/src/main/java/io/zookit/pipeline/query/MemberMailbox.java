@@ -72,7 +72,7 @@ public final class MemberMailbox implements TimedTask {
         if (!server.role().serves()) {
             return "server " + serverId + " has no leader";
         } else if (!channel.leaderAccepts(TYPE)) {
-            return "the leader does not relay queries; it runs Apache ZooKeeper or an earlier build";
+            return "the leader does not relay queries; it runs Apache ZooKeeper or an earlier build. Use this member's own address";
         } else if (member == null) {
             return "it is not a member";
         } else if (!member.connected()) {

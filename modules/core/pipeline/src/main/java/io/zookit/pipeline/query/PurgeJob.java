@@ -1,13 +1,13 @@
 package io.zookit.pipeline.query;
 
 import io.zookit.model.Zxid;
-import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.JsonWriter;
 import io.zookit.wire.MemberQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,17 +16,18 @@ import org.slf4j.LoggerFactory;
 public final class PurgeJob implements MemberJob {
     private static final Logger LOG = LoggerFactory.getLogger(PurgeJob.class);
 
-    private final Snapshots snapshots;
+    private final IntConsumer retain;
     private final Storage storage;
     private final LongSupplier takeSnapshot;
 
     /**
      * Creates the job.
      *
+     * @param retain keeps a number of snapshots, and deletes the older files
      * @param takeSnapshot takes a snapshot even if free space is low, and returns its zxid
      */
-    public PurgeJob(Snapshots snapshots, Storage storage, LongSupplier takeSnapshot) {
-        this.snapshots = snapshots;
+    public PurgeJob(IntConsumer retain, Storage storage, LongSupplier takeSnapshot) {
+        this.retain = retain;
         this.storage = storage;
         this.takeSnapshot = takeSnapshot;
     }
@@ -35,12 +36,12 @@ public final class PurgeJob implements MemberJob {
     public void run(MemberQuery query, Output output) {
         boolean reclaims = query.kind() == MemberQuery.Kind.RECLAIM;
         int retained = reclaims ? 1 : (int) Math.max(1, Math.min(Integer.MAX_VALUE, query.argument()));
-        snapshots.purge(retained);
+        retain.accept(retained);
         long snapshotZxid = 0;
         if (reclaims) {
             // The first purge has made room for the snapshot.
             snapshotZxid = takeSnapshot.getAsLong();
-            snapshots.purge(retained);
+            retain.accept(retained);
         }
         List<String> remaining =
                 storage.snapshots().zxids().stream().map(Zxid::text).toList();

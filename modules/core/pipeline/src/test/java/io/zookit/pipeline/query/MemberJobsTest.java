@@ -100,6 +100,8 @@ class MemberJobsTest {
             startEndless(ended);
         }
         assertTrue(jobs.start(QUERY).containsKey("error"));
+        jobs.register(MemberQuery.Kind.RECLAIM, (query, output) -> {});
+        assertTrue(jobs.start(new MemberQuery(MemberQuery.Kind.RECLAIM, 0)).containsKey("job"));
 
         jobs.close();
 
