@@ -69,7 +69,7 @@ public final class GatewayMistakes {
                             "|| earlier == null || earlier.zxid() > 0"))),
             Map.entry(
                     Mutant.RELAY_GIVES_UP_A_USABLE_CONNECTION,
-                    List.of(new Edit("relay", "SessionRelay", "hasMember() && !deferredClose", "false"))));
+                    List.of(new Edit("relay", "SessionRelay", "hasMember() && !deferred.isClosed()", "false"))));
 
     private GatewayMistakes() {}
 
