@@ -43,7 +43,9 @@
         <module>modules/core/tree</module>
         <module>modules/core/watch</module>
         <module>modules/core/session</module>
+        <module>modules/core/storage</module>
         <module>modules/core/integrity</module>
+        <module>modules/core/persistence</module>
         <module>modules/core/monitoring</module>
         <module>modules/clients/client</module>
         <module>modules/clients/recipes</module>
@@ -379,6 +381,16 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-integrity</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-persistence</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-storage</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

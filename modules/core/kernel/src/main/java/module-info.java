@@ -3,6 +3,7 @@
 module io.zookit.kernel {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.config;
+    requires io.zookit.storage;
     requires org.slf4j;
     requires java.management;
     requires jdk.management;
@@ -19,8 +20,6 @@ module io.zookit.kernel {
     uses io.zookit.spi.transport.TransportProvider;
 
     exports io.zookit.kernel;
-    exports io.zookit.kernel.files to
-            io.zookit.server;
     exports io.zookit.kernel.stall to
             io.zookit.server;
 }

@@ -4,6 +4,7 @@
 module io.zookit.pipeline {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.integrity;
+    requires transitive io.zookit.persistence;
     requires io.zookit.wire;
     requires transitive io.zookit.tree;
     requires io.zookit.watch;
@@ -27,9 +28,6 @@ module io.zookit.pipeline {
             io.zookit.server,
             io.zookit.simulator;
     exports io.zookit.pipeline.setup to
-            io.zookit.server,
-            io.zookit.simulator;
-    exports io.zookit.pipeline.snapshot to
             io.zookit.server,
             io.zookit.simulator;
 }

@@ -10,6 +10,7 @@ module io.zookit.server {
     requires io.zookit.session;
     requires io.zookit.spi;
     requires io.zookit.status;
+    requires io.zookit.storage;
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires org.slf4j;
@@ -18,6 +19,8 @@ module io.zookit.server {
     requires static org.jspecify;
 
     exports io.zookit.server;
+    exports io.zookit.server.local to
+            io.zookit.cli;
     exports io.zookit.server.repair to
             io.zookit.cli;
 }

@@ -5,6 +5,7 @@ module io.zookit.cli {
     requires io.zookit.history;
     requires io.zookit.integrity;
     requires io.zookit.kernel;
+    requires io.zookit.storage;
     requires io.zookit.server;
     requires io.zookit.status;
     requires io.zookit.tree;

@@ -40,8 +40,7 @@ class OwnDistributionIT {
         tool(Distribution.built(), "plugin", "new", "storage", "journal");
         Path plugin = directory.resolve("storage-journal");
         String built = maven.run(0, plugin, "verify");
-        for (String test :
-                List.of("JournalLogTest", "JournalArchiveTest", "JournalFilesTest", "PackagingIT", "ServedIT")) {
+        for (String test : List.of("JournalStorageTest", "JournalFilesTest", "PackagingIT", "ServedIT")) {
             assertTrue(built.contains("Running com.example.zookit.journal." + test), built);
         }
         maven.install(plugin, "com.example", "storage-journal", "1.0.0", "jar");

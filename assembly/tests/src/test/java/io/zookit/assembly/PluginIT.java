@@ -5,16 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -34,7 +28,7 @@ class PluginIT {
     @Test
     void anAuthPluginIsBuiltAloneDroppedInAndUsed() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        build(kit, AUTH, kit.plugins().resolve("auth-token"));
+        PluginCompiler.build(directory, kit, AUTH, kit.plugins().resolve("auth-token"));
         assertTokensWork(kit);
     }
 
@@ -49,7 +43,7 @@ class PluginIT {
                 descriptor,
                 Files.readString(descriptor)
                         .replace("requires io.zookit.spi;", "requires io.zookit.spi; requires io.zookit.client;"));
-        build(kit, project, kit.plugins().resolve("auth-token"));
+        PluginCompiler.build(directory, kit, project, kit.plugins().resolve("auth-token"));
         assertTokensWork(kit);
     }
 
@@ -88,7 +82,7 @@ class PluginIT {
     @Test
     void separatelyBuiltStoragePluginKeepsDataAcrossAKill() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        build(kit, STORAGE, kit.plugins().resolve("storage-journal"));
+        PluginCompiler.build(directory, kit, STORAGE, kit.plugins().resolve("storage-journal"));
         try (Server server = Server.start(kit, directory.resolve("server"), "plugin.storage=journal")) {
             try (Client client = Client.connect(server)) {
                 client.zk().create("/a", Client.bytes("kept"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -172,49 +166,5 @@ class PluginIT {
                 assertTrue(server.text().contains(part), () -> part + " is not in:\n" + server.text());
             }
         }
-    }
-
-    /** What a build outside of the tree does: the compiler with the contracts on its module path, and a jar of the result. */
-    private void build(Distribution kit, Path project, Path pluginDirectory) throws Exception {
-        Path copy = directory.resolve("example");
-        Distribution.copy(project.resolve("src/main"), copy);
-        Path classes = Files.createDirectories(directory.resolve("classes"));
-        List<String> compile =
-                new ArrayList<>(List.of("--release", "17", "-d", classes.toString(), "--module-path", modulePath(kit)));
-        try (Stream<Path> sources = Files.walk(copy.resolve("java"))) {
-            sources.filter(source -> source.toString().endsWith(".java"))
-                    .forEach(source -> compile.add(source.toString()));
-        }
-        tool("javac", compile);
-        if (Files.isDirectory(copy.resolve("resources"))) {
-            Distribution.copy(copy.resolve("resources"), classes);
-        }
-        Files.createDirectories(pluginDirectory);
-        tool(
-                "jar",
-                List.of(
-                        "--create",
-                        "--file",
-                        pluginDirectory.resolve("plugin-1.0.jar").toString(),
-                        "-C",
-                        classes.toString(),
-                        "."));
-    }
-
-    /** The server's modules, and the annotations for the compiler, which a distribution does not hold. */
-    private static String modulePath(Distribution kit) {
-        String annotations = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(jar -> jar.contains("jspecify"))
-                .findFirst()
-                .orElseThrow();
-        return kit.lib() + File.pathSeparator + annotations;
-    }
-
-    private static void tool(String name, List<String> arguments) {
-        StringWriter output = new StringWriter();
-        PrintWriter printer = new PrintWriter(output);
-        int exitCode =
-                ToolProvider.findFirst(name).orElseThrow().run(printer, printer, arguments.toArray(new String[0]));
-        assertEquals(0, exitCode, () -> name + " " + arguments + "\n" + output);
     }
 }

@@ -15,8 +15,13 @@ record ToolRun(int exitCode, String text) {
     private static final String SMALL_JVM = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 ";
 
     static ToolRun tool(Path directory, Map<String, String> environment, String... arguments) throws Exception {
+        return tool(Distribution.built(), directory, environment, arguments);
+    }
+
+    static ToolRun tool(Distribution kit, Path directory, Map<String, String> environment, String... arguments)
+            throws Exception {
         List<String> command = new ArrayList<>();
-        command.add(Distribution.built().directory().resolve("bin/zkTool.sh").toString());
+        command.add(kit.directory().resolve("bin/zkTool.sh").toString());
         command.addAll(List.of(arguments));
         return of(directory, environment, command);
     }

@@ -1,6 +1,7 @@
 package io.zookit.spi;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
@@ -73,6 +74,11 @@ public interface PluginContext {
     /** Returns the division of the server's memory. A plugin sizes its buffers by it, because the server may not have the whole JVM. */
     default MemoryBudget memoryBudget() {
         return MemoryBudget.ofThisJvm();
+    }
+
+    /** Returns the ids of the codecs through which the server passes the stored data, innermost first. */
+    default List<String> storageCodecs() {
+        return List.of();
     }
 
     /** Returns the directory for snapshots and small values ({@code dataDir}). Only storage plugins write to it. */

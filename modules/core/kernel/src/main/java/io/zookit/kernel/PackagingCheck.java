@@ -13,9 +13,11 @@ import io.zookit.kernel.loading.ServiceFiles;
 import io.zookit.kernel.loading.SpiVersion;
 import io.zookit.kernel.settings.PluginSettings;
 import io.zookit.spi.PluginContext;
+import io.zookit.spi.PluginProvider;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.storage.StorageCodecProvider;
+import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.storage.StorageWrapperProvider;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -143,6 +145,15 @@ public final class PackagingCheck {
         }
     }
 
+    private static Object create(PluginProvider<?> provider, PluginContext context) {
+        if (provider instanceof StorageCodecProvider codec) {
+            return codec.codec(context);
+        }
+        return provider instanceof StorageProvider storage
+                ? io.zookit.storage.StorageAdapters.create(storage, context)
+                : provider.create(context);
+    }
+
     private void checkCreate(DiscoveredPlugin candidate, List<Setting> settings) {
         if (candidate.provider() instanceof StorageWrapperProvider) {
             // It needs a storage to wrap; StorageWrapperContract supplies one.
@@ -166,9 +177,7 @@ public final class PackagingCheck {
                     new PluginMetrics(),
                     new ReadinessChecks(),
                     config);
-            Object product = context.call(() -> candidate.provider() instanceof StorageCodecProvider codec
-                    ? codec.codec(environment)
-                    : candidate.provider().create(environment));
+            Object product = context.call(() -> create(candidate.provider(), environment));
             // A closeable plugin must be safe to close even if it was never started.
             if (product instanceof AutoCloseable closeable) {
                 closeable.close();

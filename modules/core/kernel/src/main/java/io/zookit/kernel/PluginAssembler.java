@@ -25,6 +25,8 @@ import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.auth.IdentityGrantProvider;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
+import io.zookit.storage.StorageStack;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -186,7 +188,7 @@ final class PluginAssembler {
         settings.forEach((candidate, declared) -> {
             PluginSettings values = new PluginSettings(candidate.name(), declared, config, problems);
             boolean isStorage = candidate.name().kind() == PluginKind.STORAGE;
-            if (isStorage && !storages.isReadyFor(candidate.name())) {
+            if (isStorage && !storages.isReadyFor(candidate.name().id())) {
                 return;
             }
             try {
@@ -233,6 +235,10 @@ final class PluginAssembler {
         });
     }
 
+    private Path directory(PluginName plugin, Path configured) {
+        return plugin.kind() == PluginKind.STORAGE ? storages.directory(plugin.id(), configured) : configured;
+    }
+
     private Object make(DiscoveredPlugin candidate, PluginSettings values, RandomGenerator random) {
         ContextLoader context = ContextLoader.of(candidate.provider());
         PluginContext environment = new ServerPluginContext(
@@ -240,8 +246,8 @@ final class PluginAssembler {
                 surroundings.clock(),
                 random,
                 surroundings.serverName(),
-                storages.directory(candidate.name(), config.dataDir()),
-                storages.directory(candidate.name(), config.dataLogDir()),
+                directory(candidate.name(), config.dataDir()),
+                directory(candidate.name(), config.dataLogDir()),
                 context.loader(),
                 candidate.name(),
                 numbers,

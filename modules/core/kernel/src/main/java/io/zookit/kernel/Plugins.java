@@ -11,7 +11,6 @@ import io.zookit.kernel.diagnostics.TimeLimitedCalls;
 import io.zookit.kernel.isolation.ContextLoader;
 import io.zookit.kernel.isolation.IsolatedPages;
 import io.zookit.kernel.isolation.IsolatedScheme;
-import io.zookit.kernel.isolation.IsolatedStorage;
 import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.Discovery;
 import io.zookit.kernel.loading.PluginName;
@@ -35,6 +34,8 @@ import io.zookit.spi.session.SessionExpiry;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.guard.GuardedStorage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -163,7 +164,9 @@ public final class Plugins {
                     .map(candidate -> candidate.name().id())
                     .collect(Collectors.joining(","));
             Origin origin = config.entry(key).map(ConfigEntry::origin).orElse(new Origin.Default());
-            byKey.put(key, new ConfigEntry(key, kind == PluginKind.STORAGE ? Selection.storage(config) : ids, origin));
+            byKey.put(
+                    key,
+                    new ConfigEntry(key, kind == PluginKind.STORAGE ? StorageSelection.name(config) : ids, origin));
         }
         declared(found, reportedByCheck).forEach((candidate, settings) -> new PluginSettings(
                         candidate.name(), settings, config, reportedByCheck)
@@ -410,7 +413,7 @@ public final class Plugins {
      */
     public long progress(Thread thread) {
         for (Object product : products.values()) {
-            if (product instanceof IsolatedStorage storage) {
+            if (product instanceof GuardedStorage storage) {
                 return storage.readProgress(thread);
             }
         }

@@ -3,6 +3,7 @@ package io.zookit.kernel;
 import io.zookit.config.Config;
 import io.zookit.model.Id;
 import io.zookit.spi.PluginProvider;
+import io.zookit.storage.StorageStack;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.net.URISyntaxException;
@@ -34,6 +35,7 @@ final class ServerLayer {
                 place(PluginProvider.class),
                 place(Config.class),
                 place(Plugins.class),
+                place(StorageStack.class),
                 place(Logger.class)));
         Set<String> roots = new HashSet<>(Set.of("io.zookit.kernel", "org.slf4j"));
         for (String type : SHARED_LIBRARIES) {

@@ -1,90 +1,60 @@
 package io.zookit.kernel;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * A request for a snapshot, which a tool makes by creating an empty file in the data directory of a running server.
- * Whoever may purge that directory may make the request, so it needs no credentials and no port. The server renames the
- * file while it works, and deletes it if the snapshot succeeds. No step needs a free disk block.
+ * A request for a snapshot, which a tool makes by creating a file in the data directory of a running server.
+ *
+ * @deprecated The server and its tools use this internally, and it has no public replacement. It keeps working.
  */
+@Deprecated
 public final class SnapshotRequestFile {
-    private final Path requested;
-    private final Path running;
-    private final Path failed;
+    private final io.zookit.storage.SnapshotRequestFile file;
 
     /** Creates the object without accessing the disk. */
     public SnapshotRequestFile(Path dataDirectory) {
-        requested = dataDirectory.resolve("snapshot-request");
-        running = dataDirectory.resolve("snapshot-request.running");
-        failed = dataDirectory.resolve("snapshot-request.failed");
+        file = new io.zookit.storage.SnapshotRequestFile(dataDirectory);
     }
 
-    /** Makes a request. Called by the tool. */
+    /** Makes a request. */
     public void submit() throws IOException {
-        Files.deleteIfExists(failed);
-        // Never write to an existing file: the tool may run as root, and the file may be a link.
-        Files.deleteIfExists(requested);
-        Files.createFile(requested);
+        file.submit();
     }
 
-    /** Withdraws the request, and returns false if the server has already accepted it. Called by the tool. */
+    /** Withdraws the request, and returns false if the server has already accepted it. */
     public boolean withdraw() throws IOException {
-        return Files.deleteIfExists(requested);
+        return file.withdraw();
     }
 
     /** Returns whether the server has yet to accept the request. */
     public boolean isWaiting() {
-        return Files.exists(requested);
+        return file.isWaiting();
     }
 
     /** Returns whether the server is working on a request. */
     public boolean isRunning() {
-        return Files.exists(running);
+        return file.isRunning();
     }
 
-    /** Removes and returns the reason why the request failed, if it did. Called by the tool. */
+    /** Removes and returns the reason why the request failed, if it did. */
     public Optional<String> takeFailure() throws IOException {
-        if (!Files.exists(failed)) {
-            return Optional.empty();
-        }
-        String reason = Files.readString(failed);
-        Files.delete(failed);
-        return Optional.of(reason.isEmpty() ? "see the server log for the cause" : reason);
+        return file.takeFailure();
     }
 
-    /** Accepts a request, and returns false if there is none. Called by the server. */
+    /** Accepts a request, and returns false if there is none. */
     public boolean accept() throws IOException {
-        if (!isWaiting()) {
-            return false;
-        }
-        try {
-            Files.move(requested, running, StandardCopyOption.ATOMIC_MOVE);
-            return true;
-        } catch (NoSuchFileException withdrawn) {
-            return false;
-        }
+        return file.accept();
     }
 
-    /** Reports success. Called by the server. */
+    /** Reports success. */
     public void succeed() throws IOException {
-        Files.deleteIfExists(running);
+        file.succeed();
     }
 
-    /** Reports a failure, even if the reason cannot be written. Called by the server. */
+    /** Reports a failure. */
     public void fail(String reason) throws IOException {
-        try {
-            // The request may belong to another user, such as root, so the reason goes into a new file.
-            Files.deleteIfExists(failed);
-            Files.writeString(failed, reason);
-        } catch (IOException unwritable) {
-            Files.move(running, failed, StandardCopyOption.ATOMIC_MOVE);
-            throw unwritable;
-        }
-        Files.deleteIfExists(running);
+        file.fail(reason);
     }
 }

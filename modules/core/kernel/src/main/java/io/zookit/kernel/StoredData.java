@@ -1,108 +1,45 @@
 package io.zookit.kernel;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * The directory of one storage within a server's data directory. Each standard storage has its own directory, named
- * after the storage's id and format version, such as {@code mapdb-1}. The files in that directory are named
- * {@code log.} or {@code snapshot.} followed by a zxid.
- * {@link StorageOwnership} covers storages with any other layout.
+ * The directory of one storage within a server's data directory, and the highest zxid in the names of its files.
  *
- * @param folder the directory
- * @param newestName the highest zxid in a file name; the data extends at least to this transaction
+ * @deprecated The server and its tools use this internally, and it has no public replacement. It keeps working.
  */
+@Deprecated
 public record StoredData(Path folder, long newestName) {
-    /**
-     * The name of Apache ZooKeeper's data subdirectory. The next constant is the id of the storage plugin that reads
-     * it.
-     */
-    private static final String APACHE_FOLDER = "version-2";
+    static List<StoredData> of(List<io.zookit.storage.StoredData> found) {
+        List<StoredData> converted = new ArrayList<>();
+        found.forEach(data -> converted.add(new StoredData(data.folder(), data.newestName())));
+        return converted;
+    }
 
-    private static final String APACHE_STORAGE = "files";
-    private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9-]*)-[0-9]+");
-    private static final Pattern FILE =
-            Pattern.compile("(?:log\\.([0-9a-fA-F]{1,16})|snapshot\\.([0-9a-fA-F]{1,16})(?:\\.gz|\\.snappy)?)");
-
-    /**
-     * Returns the subdirectories that contain log or snapshot files, sorted by name. Unreadable ones, such as a
-     * volume's {@code lost+found}, are skipped.
-     *
-     * @throws IOException if the directory itself cannot be read
-     */
+    /** Returns the subdirectories that contain log or snapshot files, sorted by name. */
     public static List<StoredData> in(Path directory) throws IOException {
-        List<StoredData> found = new ArrayList<>();
-        for (Path folder : list(directory)) {
-            if (!Files.isDirectory(folder)) {
-                continue;
-            }
-            long newest = -1;
-            try {
-                for (Path file : list(folder)) {
-                    newest = Math.max(newest, zxidOf(file));
-                }
-            } catch (AccessDeniedException | NoSuchFileException notOurs) {
-                continue;
-            }
-            if (newest >= 0) {
-                found.add(new StoredData(folder, newest));
-            }
-        }
-        return found;
+        return of(io.zookit.storage.StoredData.in(directory));
     }
 
-    /**
-     * Returns a storage's subdirectory of a data directory, or the data directory itself if there is none. If there are
-     * several format versions, returns the newest.
-     *
-     * @param storage the id of the storage
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns a storage's subdirectory of a data directory, or the data directory itself if there is none. */
     public static Path folder(Path directory, String storage) throws IOException {
-        return list(directory).stream()
-                .filter(folder -> new StoredData(folder, -1).storage().equals(storage) && Files.isDirectory(folder))
-                .sorted(Comparator.comparing(folder -> folder.toString().length()))
-                .reduce((earlier, later) -> later)
-                .orElse(directory);
+        return io.zookit.storage.StoredData.folder(directory, storage);
     }
 
-    private static List<Path> list(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
-    }
-
-    /**
-     * Returns the log and snapshot files, sorted by name.
-     *
-     * @throws IOException if the directory cannot be read
-     */
+    /** Returns the log and snapshot files, sorted by name. */
     public List<Path> files() throws IOException {
-        return list(folder).stream().filter(file -> zxidOf(file) >= 0).toList();
+        return new io.zookit.storage.StoredData(folder, newestName).files();
     }
 
     /** Returns the zxid in the name of a log or snapshot file, or -1 for any other file. */
     public static long zxidOf(Path file) {
-        Matcher name = FILE.matcher(String.valueOf(file.getFileName()));
-        if (!name.matches()) {
-            return -1;
-        }
-        return Long.parseUnsignedLong(name.group(1) == null ? name.group(2) : name.group(1), 16);
+        return io.zookit.storage.StoredData.zxidOf(file);
     }
 
     /** Returns the id of the storage that owns this directory, or an empty string if the name does not identify one. */
     public String storage() {
-        String name = String.valueOf(folder.getFileName());
-        Matcher form = FOLDER.matcher(name);
-        return name.equals(APACHE_FOLDER) ? APACHE_STORAGE : form.matches() ? form.group(1) : "";
+        return new io.zookit.storage.StoredData(folder, newestName).storage();
     }
 }

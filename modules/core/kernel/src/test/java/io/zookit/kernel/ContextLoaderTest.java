@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.kernel.isolation.ContextLoader;
-import io.zookit.kernel.isolation.IsolatedStorage;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
@@ -18,6 +18,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.storage.guard.GuardedStorage;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
@@ -29,6 +30,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +92,7 @@ class ContextLoaderTest {
     void readingASnapshotCountsAsProgressOfTheReadingThreadOnly() {
         PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
         Thread other = new Thread(() -> {});
-        AtomicReference<IsolatedStorage> storage = new AtomicReference<>();
+        AtomicReference<GuardedStorage> storage = new AtomicReference<>();
         List<Long> progress = new ArrayList<>();
         Object snapshots = Proxy.newProxyInstance(
                 Storage.class.getClassLoader(), new Class<?>[] {SnapshotStore.class}, (proxy, method, arguments) -> {
@@ -105,7 +107,7 @@ class ContextLoaderTest {
                 Storage.class.getClassLoader(),
                 new Class<?>[] {Storage.class},
                 (proxy, method, arguments) -> snapshots);
-        storage.set((IsolatedStorage) new ContextLoader(loader).make(() -> given));
+        storage.set((GuardedStorage) new ContextLoader(loader).make(() -> given));
 
         storage.get().snapshots().read(1, (SnapshotSink) recording(SnapshotSink.class));
 
@@ -124,7 +126,9 @@ class ContextLoaderTest {
     /** Calls every method of a type, and then those of the parts that it hands out. */
     private void callAll(Class<?> type, Object target, Set<String> wanted) throws Exception {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        for (Method method : type.getMethods()) {
+        Method[] methods = type.getMethods();
+        Arrays.sort(methods, Comparator.comparing(method -> method.getName().equals("close")));
+        for (Method method : methods) {
             if (Modifier.isStatic(method.getModifiers())) {
                 continue;
             }
@@ -157,6 +161,9 @@ class ContextLoaderTest {
             }
             calls.add(signature(method));
             Class<?> result = method.getReturnType();
+            if (result == FreeSpace.class) {
+                return FreeSpace.shared(1);
+            }
             if (result == Optional.class) {
                 return Optional.empty();
             }

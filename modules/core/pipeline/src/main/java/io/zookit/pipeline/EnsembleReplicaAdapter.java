@@ -1,5 +1,6 @@
 package io.zookit.pipeline;
 
+import io.zookit.persistence.SnapshotPreloader;
 import io.zookit.pipeline.apply.CommitStage;
 import io.zookit.pipeline.arrival.ClientPort;
 import io.zookit.pipeline.ensemble.StatusAttributes;
@@ -8,7 +9,6 @@ import io.zookit.pipeline.schedule.BackgroundTasks;
 import io.zookit.pipeline.schedule.InlineDispatchPolicy;
 import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.setup.FatalErrorHandler;
-import io.zookit.pipeline.snapshot.SnapshotPreloader;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;

@@ -1,6 +1,7 @@
 package io.zookit.pipeline;
 
 import io.zookit.integrity.DataRepair;
+import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.inspection.EnsembleMemberFacts;
 import io.zookit.pipeline.role.ComparisonRequests;
 import io.zookit.pipeline.role.DivergenceMonitor;
@@ -9,7 +10,7 @@ import io.zookit.pipeline.role.ReadOnlyMode;
 import io.zookit.pipeline.role.RoleTransitions;
 import io.zookit.pipeline.role.StateReloader;
 import io.zookit.pipeline.schedule.TimedTask;
-import io.zookit.pipeline.snapshot.Recovery;
+import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.state.ServerContext;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -23,7 +24,7 @@ final class EnsembleStages {
     final EnsembleMemberFacts facts;
     final TimedTask divergence;
 
-    EnsembleStages(StateStages state, ClientStages clients, Supplier<Recovery.Recovered> recovery) {
+    EnsembleStages(StateStages state, ClientStages clients, Supplier<Recovery.Recovered<SessionRecovery>> recovery) {
         ServerContext server = state.server;
         readOnly = new ReadOnlyMode(server.role(), state.options.ensemble().readOnlyAfterMillis());
         roles = new RoleTransitions(

@@ -4,6 +4,9 @@ import com.lmax.disruptor.ExceptionHandler;
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.Metrics;
+import io.zookit.persistence.DigestComparison;
+import io.zookit.persistence.Recovery;
+import io.zookit.persistence.SnapshotPreloader;
 import io.zookit.pipeline.arrival.ClientPort;
 import io.zookit.pipeline.cycle.ConsensusIntake;
 import io.zookit.pipeline.cycle.CycleOutput;
@@ -28,9 +31,7 @@ import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
-import io.zookit.pipeline.snapshot.DigestComparison;
-import io.zookit.pipeline.snapshot.Recovery;
-import io.zookit.pipeline.snapshot.SnapshotPreloader;
+import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -91,9 +92,10 @@ public final class Pipeline implements AutoCloseable {
                 options.digest(), options.extendedTypes(), parts.random().nextLong(), options.changesBytesMax());
         ThreadFactory loaders = parts.threads().apply("recovery");
         SnapshotPreloader preloader = new SnapshotPreloader(parts.storage(), treeOptions, loaders);
-        Supplier<Recovery.Recovered> recovery = () ->
-                new Recovery(parts.storage(), treeOptions, parts.clock(), parts.progress(), loaders).recover(preloader);
-        Recovery.Recovered recovered = parts.repair().recover(recovery);
+        Supplier<Recovery.Recovered<SessionRecovery>> recovery = () -> new Recovery<>(
+                        parts.storage(), treeOptions, parts.clock(), parts.progress(), loaders, SessionRecovery::new)
+                .recover(preloader);
+        Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(recovery);
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();
         this.executor = new StateExecutor(this::runCycle, parts.transport());
@@ -268,8 +270,9 @@ public final class Pipeline implements AutoCloseable {
      * Lets operators read the history and purge.
      *
      * @param afterPurge runs each time that an operator's purge has deleted files
+     * @return the job that purges
      */
-    public void enableJobs(MemberJob history, Runnable afterPurge) {
+    public MemberJob enableJobs(MemberJob history, Runnable afterPurge) {
         IntConsumer retain = count -> {
             stages.snapshots.purge(count);
             afterPurge.run();
@@ -278,6 +281,7 @@ public final class Pipeline implements AutoCloseable {
         clients.jobs.register(MemberQuery.Kind.HISTORY, history);
         clients.jobs.register(MemberQuery.Kind.PURGE, purge);
         clients.jobs.register(MemberQuery.Kind.RECLAIM, purge);
+        return purge;
     }
 
     /** Sets the reloader that authorized clients can invoke. */

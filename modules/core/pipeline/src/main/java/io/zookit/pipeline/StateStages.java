@@ -17,6 +17,7 @@ import io.zookit.operation.Operations;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.UserNames;
 import io.zookit.operation.WatchLimits;
+import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.apply.ApplyStage;
 import io.zookit.pipeline.apply.CommitStage;
 import io.zookit.pipeline.arrival.AuthenticateStage;
@@ -62,7 +63,7 @@ import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.pipeline.snapshot.DigestLog;
-import io.zookit.pipeline.snapshot.Recovery;
+import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.SnapshotOptions;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.state.MemberChannel;
@@ -128,7 +129,11 @@ final class StateStages {
     final Snapshots snapshots;
     final HeapMonitor heap;
 
-    StateStages(PipelineParts parts, PipelineOptions options, StateExecutor executor, Recovery.Recovered recovered) {
+    StateStages(
+            PipelineParts parts,
+            PipelineOptions options,
+            StateExecutor executor,
+            Recovery.Recovered<SessionRecovery> recovered) {
         this.parts = parts;
         this.options = options;
         this.executor = executor;
@@ -138,8 +143,8 @@ final class StateStages {
         EnsembleConsensus ensemble = parts.consensus() instanceof EnsembleConsensus member ? member : null;
         ChildListCache childLists = new ChildListCache(sizes.childLists(), sizes.childListBytes());
         ReplicaState state = new ReplicaState(
-                recovered.tree(), recovered.sessions(), parts.random().nextLong(), childLists);
-        state.history(recovered.history());
+                recovered.tree(), recovered.sessions().table(), parts.random().nextLong(), childLists);
+        state.history(recovered.sessions().history());
         ServerRole role = new ServerRole(ensemble == null);
         Statistics statistics = new Statistics();
         long snapshotZxid = recovered.snapshotZxid();

@@ -1,10 +1,11 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.StorageComparison;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -116,7 +117,7 @@ final class DataDirectories {
     }
 
     private static boolean keepsFiles(Config config) {
-        return !StorageComparison.storage(config).equals(IN_MEMORY);
+        return !StorageSelection.name(config).equals(IN_MEMORY);
     }
 
     /**
@@ -173,7 +174,7 @@ final class DataDirectories {
      * @param location the location of the selected storage
      */
     static void refuseAnyData(Config config, String location) throws IOException {
-        String own = StorageComparison.storage(config);
+        String own = StorageSelection.name(config);
         List<Path> ownPaths =
                 StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(own);
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
@@ -212,7 +213,7 @@ final class DataDirectories {
     static List<String> outdatedApacheData(Config config) {
         List<String> warnings = new ArrayList<>();
         try {
-            String storage = StorageComparison.storage(config);
+            String storage = StorageSelection.name(config);
             List<Path> own =
                     StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(storage);
             for (Path directory : new LinkedHashSet<>(List.of(config.dataDir(), config.dataLogDir()))) {

@@ -4,10 +4,11 @@ import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.RateLine;
 import io.zookit.kernel.ServerMemory;
-import io.zookit.kernel.StorageComparison;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
+import io.zookit.persistence.RetentionPolicy;
+import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
@@ -21,9 +22,8 @@ import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.setup.SessionScope;
-import io.zookit.pipeline.snapshot.RetentionPolicy;
-import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import io.zookit.spi.MemoryBudget;
+import io.zookit.storage.StorageSelection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -103,7 +103,7 @@ final class PipelineSettings {
         SnapshotPolicy policy = config.entry("snapCount").isPresent()
                 ? SnapshotPolicy.byTransactions(config.snapCount())
                 : SnapshotPolicy.byGrowth(config.snapCount());
-        if (StorageComparison.storage(config).equals("files")) {
+        if (StorageSelection.name(config).equals("files")) {
             policy = SnapshotPolicy.ofZooKeeper(config.snapCount(), config.flag("snapshot.afterRestart"));
         }
         return policy.withLogLimit(config.number("snapSizeLimitInKb") * 1024);

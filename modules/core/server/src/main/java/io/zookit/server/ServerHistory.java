@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ final class ServerHistory implements HistoryAccess, MemberJob {
     private static final long JOB_WAIT_SECONDS_MAX = 60;
     private static final String REMEDY =
             "Choose a smaller subtree, or run zkTool.sh with --data on the server's machine.";
+    private static final String LOCAL_REMEDY = "Choose a smaller subtree, or stop this server and repeat the command.";
     private static final int CHECKPOINTS_PER_CLOCK_READ = 1024;
     private static final int CHANGES_DEFAULT = 100;
     private static final int CHANGES_MAX = 1_000;
@@ -246,10 +248,29 @@ final class ServerHistory implements HistoryAccess, MemberJob {
 
     @Override
     public void run(MemberQuery query, Output output) {
+        run(query, output, REMEDY, this::committedZxid);
+    }
+
+    /**
+     * Runs the query of a tool on this machine. Without a quorum it reads the whole log, as the tool does with local files.
+     *
+     * @param loggedZxid supplies the end of the log
+     */
+    void runLocally(MemberQuery query, Output output, LongSupplier loggedZxid) {
+        run(query, output, LOCAL_REMEDY, () -> {
+            try {
+                return committedZxid();
+            } catch (ServerBusyException notServing) {
+                return loggedZxid.getAsLong();
+            }
+        });
+    }
+
+    private void run(MemberQuery query, Output output, String remedy, LongSupplier lastZxid) {
         exclusively(JOB_WAIT_SECONDS_MAX, output::checkCancelled, () -> {
             StorageArchive archive = archives.get();
-            long appliedZxid = committedZxid();
-            QueryLimits limits = new QueryLimits(heapBytesMax, REMEDY, output::checkCancelled);
+            long appliedZxid = lastZxid.getAsLong();
+            QueryLimits limits = new QueryLimits(heapBytesMax, remedy, output::checkCancelled);
             History history = new History(archive, indexes(archive), appliedZxid, limits);
             new HistoryResponder(output::write).respond(history, appliedZxid, query.path(), query.payload());
             return true;

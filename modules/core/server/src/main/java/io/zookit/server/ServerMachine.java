@@ -6,11 +6,11 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.Origin;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StoredData;
 import io.zookit.monitoring.Machine;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.metrics.Metric;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -177,7 +177,7 @@ final class ServerMachine implements Machine {
     /** Returns the storage's own subdirectory, because tools look for the files directly in the reported path. */
     private Path files(Path directory) {
         try {
-            return StoredData.folder(directory.toAbsolutePath(), StorageComparison.storage(config));
+            return StoredData.folder(directory.toAbsolutePath(), StorageSelection.name(config));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(directory + " cannot be read", unreadable);
         }

@@ -2,8 +2,8 @@ package io.zookit.server;
 
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
+import io.zookit.persistence.RecoveryProgress;
 import io.zookit.pipeline.Pipeline;
-import io.zookit.pipeline.snapshot.RecoveryProgress;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Health;

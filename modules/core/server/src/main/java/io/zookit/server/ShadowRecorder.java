@@ -1,8 +1,8 @@
 package io.zookit.server;
 
+import io.zookit.persistence.DigestComparison;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.schedule.Workers;
-import io.zookit.pipeline.snapshot.DigestComparison;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.ServerBusyException;

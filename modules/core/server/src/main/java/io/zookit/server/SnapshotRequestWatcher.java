@@ -1,8 +1,8 @@
 package io.zookit.server;
 
-import io.zookit.kernel.SnapshotRequestFile;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.schedule.Workers;
+import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -6,13 +6,13 @@ import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
     /** Decides from the file names whether the chosen storage is empty, because opening a storage may repair its files. */
     private static void validateData(Config config, Plugins plugins) {
         DataDirectories.validate(config);
-        String chosen = StorageComparison.storage(config);
+        String chosen = StorageSelection.name(config);
         if (!StorageOwnership.isStandard(chosen)) {
             // Only opening such a storage shows whether it is empty. Its archive needs no lock, but needs the keys of
             // its codecs.

@@ -1,10 +1,10 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
-import io.zookit.kernel.files.Directories;
+import io.zookit.storage.Directories;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class StorageFolders {
 
     /** Records the directories of a standard storage, with or without codecs. Other storages may delete their own. */
     StorageFolders(Config config) {
-        String storage = StorageComparison.storage(config);
+        String storage = StorageSelection.name(config);
         String format = storage.substring(storage.lastIndexOf('+') + 1);
         if (!StorageOwnership.isStandard(format)) {
             return;

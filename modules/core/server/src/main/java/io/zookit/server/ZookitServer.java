@@ -6,10 +6,7 @@ import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
-import io.zookit.kernel.SnapshotRequestFile;
 import io.zookit.kernel.StartException;
-import io.zookit.kernel.StorageAdapters;
-import io.zookit.kernel.StorageComparison;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.audit.AuditLog;
@@ -28,6 +25,10 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
+import io.zookit.storage.SnapshotRequestFile;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageComparison;
+import io.zookit.storage.guard.GuardedStorage;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -158,6 +159,8 @@ public final class ZookitServer implements AutoCloseable {
         DataRepair repair = openData(config, source, surroundings, plugins);
         Storage storage = repair.storage();
         LOG.info("Using the data in {}", storage.location());
+        LocalToolJobs tools = new LocalToolJobs();
+        tools.listen(config, new NamedThreads(name, "tools"), running);
         DataDirectories.outdatedApacheData(config).forEach(LOG::warn);
         UnencodedData.warnings(config).forEach(LOG::warn);
 
@@ -202,7 +205,7 @@ public final class ZookitServer implements AutoCloseable {
                 new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock());
         watched.setHistory(history);
         watched.serves(pipeline, transport, new NamedThreads(name, "status"));
-        pipeline.enableJobs(history, history::deleteOutdatedIndexes);
+        tools.enable(history, pipeline.enableJobs(history, history::deleteOutdatedIndexes), storage);
         if (config.flag("jvm.pause.monitor")) {
             JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);
             running.push(pauses.start(new NamedThreads(name, "pause-monitor"))::stop);
@@ -220,18 +223,20 @@ public final class ZookitServer implements AutoCloseable {
     private DataRepair openData(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
         boolean repairable = plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair();
         DataRepair repair = new DataRepair(
-                plugins.storage(),
+                GuardedStorage.of(plugins.storage()),
                 new DirectorySite(
                         config,
                         surroundings.clock(),
-                        () -> Plugins.loadStorage(config, plugins.loaded(), surroundings)),
+                        () -> GuardedStorage.of(Plugins.loadStorage(config, plugins.loaded(), surroundings))),
                 IntegritySettings.of(config, repairable));
         running.push(repair::close);
         repair.open();
         return repair.recover(() -> {
             if (!repair.state().awaitsRepair()) {
                 DataDirectories.refuseForeignData(
-                        config, repair.storage(), new StorageComparison(config, source, surroundings));
+                        config,
+                        repair.storage(),
+                        new StorageComparison(config, other -> Plugins.loadStorage(other, source, surroundings)));
                 DataDirectories.claim(config, repair.storage());
             }
             return repair;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.model.ReloadReport;
+import io.zookit.server.local.SocketListener;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ class ReloadListenerTest {
     void aListenerReplacesAStaleFileRespondsAndRemovesItsSocket() throws IOException {
         Path socket = Files.createFile(directory.resolve("s"));
         assertThrows(ConnectException.class, () -> LocalReload.send(socket, false, TIMEOUT));
-        ReloadListener listener = ReloadListener.start(
+        SocketListener listener = ReloadListener.start(
                 socket, (dryRun, sessionId) -> ReloadReport.failed("dry run: " + dryRun), Thread::new);
         try (listener) {
             assertEquals(ReloadReport.failed("dry run: true"), LocalReload.send(socket, true, TIMEOUT));
@@ -45,7 +46,7 @@ class ReloadListenerTest {
         Path socket = directory.resolve("s");
         ReloadReport large =
                 new ReloadReport(List.of(), List.of(), Collections.nCopies(500, "x".repeat(5_000)), List.of("last"));
-        ReloadListener listener = ReloadListener.start(socket, (dryRun, sessionId) -> large, Thread::new);
+        SocketListener listener = ReloadListener.start(socket, (dryRun, sessionId) -> large, Thread::new);
         try (listener) {
             ReloadReport received = LocalReload.send(socket, false, TIMEOUT);
             assertEquals("x".repeat(800) + "...", received.applied().get(0));

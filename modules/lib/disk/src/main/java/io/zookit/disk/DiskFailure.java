@@ -21,9 +21,7 @@ public final class DiskFailure {
 
     /** Like {@link #of}, for an operation that only reads. An error of the device is an {@link UnreadableStorageException}. */
     public static StorageException ofRead(String attempt, Path file, IOException cause) {
-        // Java exposes an errno only as text: these are the texts of EIO in glibc and in musl.
-        String text = String.valueOf(cause.getMessage());
-        return text.contains("Input/output error") || text.contains("I/O error")
+        return UnreadableStorageException.isDeviceError(cause)
                 ? new UnreadableStorageException(message(attempt, file, cause), cause)
                 : of(attempt, file, cause);
     }

@@ -2,6 +2,8 @@ package io.zookit.disk;
 
 import com.sun.nio.file.ExtendedOpenOption;
 import io.zookit.spi.storage.DirectorySync;
+import io.zookit.spi.storage.ExclusiveFileLock;
+import io.zookit.spi.storage.FreeSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -218,16 +220,7 @@ public final class RealDisk implements DiskCalls {
 
     @Override
     public boolean isSameVolume(Path directory, Path other) throws IOException {
-        FileStore first = Files.getFileStore(directory);
-        FileStore second = Files.getFileStore(other);
-        if (!directory.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            return first.equals(second);
-        }
-        // Two bind mounts of one device are unequal file stores, and each Btrfs subvolume has its own device number.
-        boolean isOneDevice = Files.getAttribute(directory, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
-                || (first.type().equals("btrfs") && first.name().equals(second.name()));
-        // A directory with a project quota reports that quota as its size.
-        return isOneDevice && first.getTotalSpace() == second.getTotalSpace();
+        return FreeSpace.isSameVolume(directory, other);
     }
 
     /** A file accessed through a file channel. */

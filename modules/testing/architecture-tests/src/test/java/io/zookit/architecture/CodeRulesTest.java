@@ -146,13 +146,10 @@ class CodeRulesTest {
     @Test
     void aServerKeepsOneTree() {
         fields().that()
-                .haveRawType(named("io.zookit.tree.DataTree", "io.zookit.pipeline.snapshot.Recovery$Recovered"))
+                .haveRawType(named("io.zookit.tree.DataTree", "io.zookit.persistence.Recovery$Recovered"))
                 .and()
                 .areDeclaredInClassesThat()
                 .resideInAPackage("io.zookit.pipeline..")
-                .and()
-                .areDeclaredInClassesThat()
-                .resideOutsideOfPackage("io.zookit.pipeline.snapshot")
                 .should()
                 .beDeclaredInClassesThat(named("io.zookit.pipeline.state.ReplicaState"))
                 .check(CLASSES);

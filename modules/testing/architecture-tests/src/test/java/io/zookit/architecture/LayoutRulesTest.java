@@ -63,7 +63,13 @@ class LayoutRulesTest {
                             "io.zookit.snapshot",
                             "org.slf4j")),
             Map.entry("config", Set.of("io.zookit.wire")),
-            Map.entry("kernel", Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.config", "org.slf4j")),
+            Map.entry("storage", Set.of("io.zookit.spi", "io.zookit.config", "io.zookit.wire", "org.slf4j")),
+            Map.entry(
+                    "persistence",
+                    Set.of("io.zookit.spi", "io.zookit.tree", "io.zookit.wire", "io.zookit.integrity", "org.slf4j")),
+            Map.entry(
+                    "kernel",
+                    Set.of("io.zookit.storage", "io.zookit.spi", "io.zookit.model", "io.zookit.config", "org.slf4j")),
             Map.entry(
                     "operation",
                     Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.tree", "io.zookit.watch")),
@@ -71,6 +77,7 @@ class LayoutRulesTest {
             Map.entry(
                     "pipeline",
                     Set.of(
+                            "io.zookit.persistence",
                             "io.zookit.integrity",
                             "io.zookit.operation",
                             "io.zookit.monitoring",
@@ -85,6 +92,7 @@ class LayoutRulesTest {
             Map.entry(
                     "server",
                     Set.of(
+                            "io.zookit.storage",
                             "io.zookit.integrity",
                             "io.zookit.subtree",
                             "io.zookit.pipeline",
@@ -118,6 +126,7 @@ class LayoutRulesTest {
             Map.entry(
                     "cli",
                     Set.of(
+                            "io.zookit.storage",
                             "io.zookit.integrity",
                             "io.zookit.subtree",
                             "io.zookit.server",
@@ -178,6 +187,7 @@ class LayoutRulesTest {
             Map.entry(
                     "tck",
                     Set.of(
+                            "io.zookit.storage",
                             "io.zookit.spi",
                             "io.zookit.model",
                             "io.zookit.disk",

@@ -61,9 +61,9 @@ class WrappingRulesTest {
                         .anyMatch(field -> field.getRawType().equals(contract));
     }
 
-    /** These sinks inspect each znode, so the storage must decode blocks for them. */
+    /** This sink inspects each znode, so the storage must decode blocks for it. */
     private static boolean declinesBlocks(JavaClass type, JavaMethod method) {
-        return List.of("BlockReader", "AclRecordingSink").contains(type.getSimpleName())
+        return type.getSimpleName().equals("AclRecordingSink")
                 && List.of("acceptsBlocks", "block").contains(method.getName());
     }
 

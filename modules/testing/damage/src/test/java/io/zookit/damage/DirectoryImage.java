@@ -1,6 +1,6 @@
 package io.zookit.damage;
 
-import io.zookit.kernel.StoredData;
+import io.zookit.storage.StoredData;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

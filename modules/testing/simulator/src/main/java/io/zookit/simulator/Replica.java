@@ -2,11 +2,11 @@ package io.zookit.simulator;
 
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.persistence.RecoveryProgress;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.StateView;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.PipelineParts;
-import io.zookit.pipeline.snapshot.RecoveryProgress;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
 import io.zookit.simulator.check.Violation;

@@ -2,12 +2,12 @@ package io.zookit.simulator;
 
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.ServerDescription;
+import io.zookit.persistence.RetentionPolicy;
+import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.GatewayTrust;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
-import io.zookit.pipeline.snapshot.RetentionPolicy;
-import io.zookit.pipeline.snapshot.SnapshotPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,14 @@
 package io.zookit.tck;
 
+import io.zookit.spi.PluginContext;
 import io.zookit.spi.PluginProvider;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.ByteStorageProvider;
+import io.zookit.storage.StorageAdapters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +42,7 @@ public final class PluginUnderTest {
     }
 
     /**
-     * Creates a plugin that writes files, that is, a storage.
+     * Creates a plugin that writes files, that is, a storage. A {@link ByteStorage} gets the server's formats on top.
      *
      * @param settings values by setting name, without the prefix; the other settings have their defaults
      * @param data the directory for snapshots and values
@@ -47,7 +51,13 @@ public final class PluginUnderTest {
      * @throws IllegalArgumentException if a given setting is not declared, which would prevent server startup
      */
     public static <T> T create(PluginProvider<T> provider, Map<String, String> settings, Path data, Path log) {
-        return provider.create(new ContractContext(provider, settings, ServerClock.system(), data, log));
+        PluginContext context = new ContractContext(provider, settings, ServerClock.system(), data, log);
+        if (provider instanceof ByteStorageProvider bytes) {
+            @SuppressWarnings("unchecked") // Such a provider creates a Storage.
+            T storage = (T) StorageAdapters.create(bytes, context);
+            return storage;
+        }
+        return provider.create(context);
     }
 
     /**

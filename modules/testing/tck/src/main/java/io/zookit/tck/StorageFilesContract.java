@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.spi.storage.Storage;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The storage runs in a second Java process, which is suspended at each force and after each call that guarantees
  * durability. At these points an arbitrary part of the unforced data is discarded, and the storage must open the result
  * with all durable data intact. The test detects forces through {@code FileChannel}, {@code FileDescriptor} and mapped
- * buffers, and files opened for synchronous writes. It cannot detect forces in native code, so a library that relies on
- * native forces fails the test. The test requires Linux and is skipped elsewhere. A storage that writes through
+ * buffers, and files opened for synchronous writes. It cannot detect forces in native code; see
+ * {@link #syncsInNativeCode}. That test requires Linux and is skipped elsewhere. Another one kills the process. A storage that writes through
  * {@code io.zookit.disk} can use {@link CrashContract}, which covers every call.
  */
 public abstract class StorageFilesContract {
@@ -41,6 +42,10 @@ public abstract class StorageFilesContract {
     private static final int SEEDS = 2;
     private static final int STEPS = 20;
     private static final int STATES_MAX = 30;
+    private static final int KILLS = 4;
+    private static final int NATIVE_KILLS = 12;
+    private static final int STEPS_UNTIL_KILL = 1_000;
+    private static final int CALLS_BEFORE_KILL_MAX = 200;
 
     @TempDir
     Path directory = Path.of("");
@@ -62,6 +67,14 @@ public abstract class StorageFilesContract {
      */
     protected boolean namesNeedForcedDirectory() {
         return true;
+    }
+
+    /**
+     * Returns whether the storage syncs its files in native code, as RocksDB and SQLite do. The power loss test cannot see
+     * such syncs, so it is reported as skipped, with what remains untested, and the process is killed more often instead.
+     */
+    protected boolean syncsInNativeCode() {
+        return false;
     }
 
     private Storage newStorage(Path place) {
@@ -143,7 +156,56 @@ public abstract class StorageFilesContract {
     }
 
     @Test
+    void everythingPromisedIsThereAfterAKill() throws IOException, InterruptedException {
+        for (long seed = 1; seed <= (syncsInNativeCode() ? NATIVE_KILLS : KILLS); seed++) {
+            Path place = newPlace("killed-" + seed);
+            int begun = runUntilKilled(place, seed, 1 + new Random(seed).nextInt(CALLS_BEFORE_KILL_MAX));
+            try (Storage storage = newStorage(place)) {
+                storage.open();
+                CrashWorkload workload = InterruptedWorkload.after(seed, STEPS_UNTIL_KILL, begun - 1);
+                workload.verify(storage);
+                workload.run(storage, 2);
+                workload.verify(storage);
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError(
+                        "after a kill during call " + begun + " of seed " + seed + ": " + e.getMessage(), e);
+            }
+            DirectoryFixture.delete(place);
+        }
+    }
+
+    /** Kills a process soon after it has begun a number of calls, and returns how many it had begun by then. */
+    private int runUntilKilled(Path place, long seed, int calls) throws IOException, InterruptedException {
+        List<String> options = List.of("-XX:TieredStopAtLevel=1", "-D" + StorageProcess.REPORT_CALLS + "=true");
+        Process process = new ProcessBuilder(StorageProcess.command(
+                        options, provider(), settings(), data(place), log(place), seed, STEPS_UNTIL_KILL))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        int begun = 0;
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                if (line.endsWith(StorageProcess.CALL) && ++begun == calls) {
+                    // Unlike the method of Process, this one leaves the output readable.
+                    process.toHandle().destroyForcibly();
+                }
+            }
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertTrue(begun >= calls, "the storage's process has failed; see its output");
+        return begun;
+    }
+
+    @Test
     void everythingPromisedIsThereAfterALossOfPower() throws IOException, InterruptedException {
+        if (syncsInNativeCode()) {
+            String untested =
+                    "NOT TESTED: power loss of the storage " + provider().id() + ", which syncs in native code."
+                            + " A kill keeps the page cache, so the tests do not notice a missing sync. Power off a virtual machine to test that";
+            // Maven prints the number of skipped tests, but not their reasons.
+            System.getLogger(StorageFilesContract.class.getName()).log(System.Logger.Level.WARNING, untested);
+            abort(untested);
+        }
         assumeTrue(SuspendableProcess.isPossible(), "power loss can be simulated only on Linux");
         for (long seed = 1; seed <= SEEDS; seed++) {
             Path place = newPlace("powered-" + seed);

@@ -17,6 +17,11 @@ final class StorageProcess {
     /** The line that the process prints once the storage is open. */
     static final String OPEN = "the storage is open";
 
+    /** The system property that makes the process print {@link #CALL} before each call that writes. */
+    static final String REPORT_CALLS = "zookit.tck.reportCalls";
+
+    static final String CALL = "the next storage call begins";
+
     private static final int PROVIDER = 0;
     private static final int DATA = 1;
     private static final int LOG = 2;
@@ -73,7 +78,15 @@ final class StorageProcess {
                 .collect(Collectors.toMap(setting -> setting[0], setting -> setting[1]));
         try (Storage storage = PluginUnderTest.create(provider, settings, Path.of(args[DATA]), Path.of(args[LOG]))) {
             storage.open();
-            CallCount count = new CallCount();
+            CallCount count = !Boolean.getBoolean(REPORT_CALLS)
+                    ? new CallCount()
+                    : new CallCount() {
+                        @Override
+                        void before() {
+                            super.before();
+                            System.out.println(CALL);
+                        }
+                    };
             count.promised();
             new CrashWorkload(Long.parseLong(args[SEED]), false)
                     .run(new CountedStorage(storage, count), Integer.parseInt(args[STEPS]));

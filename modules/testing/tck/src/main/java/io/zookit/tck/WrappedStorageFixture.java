@@ -1,7 +1,6 @@
 package io.zookit.tck;
 
 import io.zookit.disk.DiskStorageProvider;
-import io.zookit.kernel.StorageAdapters;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
@@ -9,6 +8,7 @@ import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageCodecProvider;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.storage.StorageWrapperProvider;
+import io.zookit.storage.StorageAdapters;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;

@@ -26,6 +26,9 @@ interface PlainFile extends AutoCloseable {
         return new PlainFile() {
             @Override
             public void write(byte[] bytes, int offset) throws IOException {
+                if (way.equals("buffered")) {
+                    return;
+                }
                 if (mapped != null) {
                     mapped.put(offset, bytes);
                     mapped.force(offset, bytes.length);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.opentest4j.TestAbortedException;
 
 /** Who tests the contract of files: sound storages pass, whatever way they write, and each bug is noticed. */
 @Tag("slow")
@@ -51,6 +52,34 @@ class StorageFilesContractTest {
                 noticed.getMessage().contains("not forced at that moment: bytes of ")
                         && noticed.getMessage().contains("data/calls"),
                 noticed.getMessage());
+    }
+
+    @Test
+    void aNativeStorageIsKilledInsteadAndTheReportNamesTheGap() throws Exception {
+        StorageFilesContract contract = contractOf("never", true);
+
+        contract.everythingPromisedIsThereAfterAKill();
+        String reason = assertThrows(TestAbortedException.class, new StorageFilesContract() {
+                    @Override
+                    protected StorageProvider provider() {
+                        return new PlainStorageProvider();
+                    }
+
+                    @Override
+                    protected boolean syncsInNativeCode() {
+                        return true;
+                    }
+                }::everythingPromisedIsThereAfterALossOfPower)
+                .getMessage();
+        assertTrue(reason.startsWith("NOT TESTED: power loss"), reason);
+    }
+
+    @Test
+    void aKillDetectsWritesThatStayInTheProcess() throws Exception {
+        StorageFilesContract contract = contractOf("buffered", true);
+
+        AssertionError noticed = assertThrows(AssertionError.class, contract::everythingPromisedIsThereAfterAKill);
+        assertTrue(noticed.getMessage().startsWith("after a kill during call"), noticed.getMessage());
     }
 
     @Test

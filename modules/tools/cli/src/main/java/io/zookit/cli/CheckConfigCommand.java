@@ -5,12 +5,11 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.kernel.Plugins;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.Surroundings;
 import io.zookit.server.ServerHeap;
 import io.zookit.server.StartupCheck;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageComparison;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -201,7 +200,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
 
     private static StorageComparison comparison(DataLocation place, Main tools) {
-        return new StorageComparison(place.config(), tools.pluginSource(), Surroundings.ofMachine("tool"));
+        return new StorageComparison(place.config(), other -> new DataLocation(place.text(), other).load(tools));
     }
 
     private static int report(List<Problem> problems, List<String> joinProblems, PrintWriter out) {

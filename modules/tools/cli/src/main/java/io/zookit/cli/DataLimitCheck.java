@@ -1,15 +1,16 @@
 package io.zookit.cli;
 
 import io.zookit.config.Problem;
-import io.zookit.kernel.StorageOwnership;
 import io.zookit.server.ServerHeap;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageOwnership;
 import io.zookit.tree.HeapLayout;
 import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Compares a server's stored data with {@code limits.dataBytes}. It reads a {@link StorageCopy}, so the server may be running.
+ * Compares a server's stored data with {@code limits.dataBytes}. It reads a {@link StorageCopy}, so a server with a standard
+ * storage may be running.
  */
 final class DataLimitCheck {
     /** The percentage of the limit from which the server logs a warning. */
@@ -28,6 +29,12 @@ final class DataLimitCheck {
                     : place.hasFolder() || place.ownership().owner().equals(Optional.of(place.storage()));
             if (limit == 0 || !hasData) {
                 return Optional.empty();
+            }
+            if (LocalServer.of(place).isPresent()) {
+                return Optional.of(
+                        new Problem(
+                                Problem.Severity.NOTE,
+                                "the data was not compared with limits.dataBytes, because a running server has this storage open"));
             }
             HeapLayout layout = new HeapLayout(heap.compressedReferences(), heap.regionBytes());
             return finding(

@@ -2,12 +2,12 @@ package io.zookit.cli;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.Plugins;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
 import io.zookit.kernel.Surroundings;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -172,7 +172,7 @@ record DataLocation(String text, Config config) {
 
     /** Returns the id of the storage plugin. */
     String storage() {
-        return StorageComparison.storage(config);
+        return StorageSelection.name(config);
     }
 
     /** Returns whether both locations have the same data directory, and so belong to the same server. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the history queries of one command on the member of a running ensemble that has the most complete history. Not thread-safe. */
 final class EnsembleHistory implements AutoCloseable {
-    private static final long PAGE_BYTES = 32 << 20;
+    static final long PAGE_BYTES = 32 << 20;
 
     /** A member that takes longer to describe its history, for example because its disk is stalled, is not chosen. */
     private static final long PROBE_MILLIS = 10_000;
@@ -164,7 +164,7 @@ final class EnsembleHistory implements AutoCloseable {
     }
 
     /** Returns why a member has failed, as a clause that is safe to print. */
-    static String reason(RuntimeException failure) {
+    static String reason(Exception failure) {
         return Escapes.unprintable(String.valueOf(failure.getMessage())).replaceFirst("[. ]+$", "");
     }
 

@@ -1,26 +1,33 @@
 package io.zookit.cli;
 
-import io.zookit.backup.Connection;
 import io.zookit.status.Fields;
-import io.zookit.status.JobQueries;
 import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Has the members of a running ensemble purge their own files, one after another. Its methods return the exit code. */
+/** Has running servers purge their own files, one after another. Its methods return the exit code. */
 final class EnsemblePurge {
+    /** Stands for a {@link LocalServer} in a list of members. */
+    static final long LOCAL = MemberQuery.CONNECTED_SERVER;
+
+    /** Runs a job on a member, and returns its output. */
+    interface Jobs {
+        byte[] run(long member, MemberQuery query) throws InterruptedException;
+    }
+
     private interface Purge {
         Fields run(long member) throws InterruptedException;
     }
 
-    private final JobQueries jobs;
+    private final Jobs jobs;
     private final PrintWriter out;
     private final boolean quiet;
     private int exitCode = Main.EXIT_NORMAL;
 
-    EnsemblePurge(JobQueries jobs, PrintWriter out, boolean quiet) {
+    EnsemblePurge(Jobs jobs, PrintWriter out, boolean quiet) {
         this.jobs = jobs;
         this.out = out;
         this.quiet = quiet;
@@ -31,17 +38,21 @@ final class EnsemblePurge {
         return forEach(members, member -> run(member, new MemberQuery(MemberQuery.Kind.PURGE, snapshots)));
     }
 
-    /** Takes a snapshot, and deletes everything before it. */
-    int reclaim(List<Long> members, Connection connection) throws InterruptedException {
+    /**
+     * Takes a snapshot, and deletes everything before it.
+     *
+     * @param rollLog makes the servers begin a new log file, or returns why it cannot
+     */
+    int reclaim(List<Long> members, Supplier<Optional<String>> rollLog) throws InterruptedException {
         MemberQuery query = new MemberQuery(MemberQuery.Kind.RECLAIM, 0);
         return forEach(members, member -> {
             Fields remaining = run(member, query);
             if (!remaining.flag("log_precedes_snapshot")) {
                 return remaining;
             }
-            Optional<String> failure = LogRollover.complete(connection);
+            Optional<String> failure = rollLog.get();
             if (failure.isPresent()) {
-                incomplete("Server " + member
+                incomplete((member == LOCAL ? "The server" : "Server " + member)
                         + " keeps its current log file, because only writes make it begin a new one. " + failure.get());
                 return remaining;
             }
@@ -55,8 +66,8 @@ final class EnsemblePurge {
             try {
                 Fields remaining = purge.run(member);
                 if (!quiet) {
-                    out.println("server " + member + " left: snapshots " + remaining.list("snapshots") + ", log from "
-                            + remaining.text("log_from"));
+                    out.println((member == LOCAL ? "" : "server " + member + " ") + "left: snapshots "
+                            + remaining.list("snapshots") + ", log from " + remaining.text("log_from"));
                 }
             } catch (QueryException failed) {
                 incomplete(
@@ -68,7 +79,7 @@ final class EnsemblePurge {
     }
 
     private Fields run(long member, MemberQuery query) throws InterruptedException {
-        return Fields.parse(jobs.run(member, query, Long.MAX_VALUE));
+        return Fields.parse(jobs.run(member, query));
     }
 
     private void incomplete(String message) {

@@ -7,12 +7,12 @@ import io.zookit.history.HistoryText;
 import io.zookit.history.IndexDirectory;
 import io.zookit.history.QueryLimits;
 import io.zookit.kernel.StartException;
-import io.zookit.kernel.StorageAdapters;
-import io.zookit.kernel.StorageOwnership;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageOwnership;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,6 +56,10 @@ final class HistoryOptions {
         try (Storage storage = place.load(tools)) {
             Optional<StorageArchive> archive = storage.archive();
             if (archive.isEmpty()) {
+                Optional<LocalServer> server = LocalServer.of(place);
+                if (server.isPresent()) {
+                    return run(server.get().history(), err, query);
+                }
                 return StorageCopy.read(
                         place, tools, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
             }
@@ -80,12 +84,16 @@ final class HistoryOptions {
                 Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
                 "Raise ZK_SERVER_HEAP, or choose a smaller subtree.",
                 () -> {});
-        History history = new History(archive, indexes, Long.MAX_VALUE, limits);
-        T result = query.apply(history);
-        history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
+        T result = run(new History(archive, indexes, Long.MAX_VALUE, limits), err, query);
         if (indexes != null) {
             indexes.failure().ifPresent(failure -> err.println("warning: " + failure + ". Use --index-dir."));
         }
+        return result;
+    }
+
+    private static <T> T run(HistoryQueries history, PrintWriter err, Function<HistoryQueries, T> query) {
+        T result = query.apply(history);
+        history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
         return result;
     }
 

@@ -1,10 +1,10 @@
 package io.zookit.cli;
 
 import io.zookit.backup.Connection;
-import io.zookit.kernel.StoredData;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.storage.StoredData;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ final class PurgeCommand extends ToolCommand {
             paramLabel = "HOST:PORT",
             description = {
                 "Without PLACE: a member of the ensemble to purge, which requires the superuser.",
-                "With PLACE: where --reclaim connects to make the files storage begin a new log file (default: the"
+                "With PLACE: where --reclaim connects if only a write begins a new log file (default: the"
                         + " client port in the zoo.cfg)."
             })
     private @Nullable String server;
@@ -96,7 +96,8 @@ final class PurgeCommand extends ToolCommand {
         Connection connection = credentials.connection(server, main().properties(), commandLine());
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
-            EnsemblePurge purge = new EnsemblePurge(session.jobs(), out(), quiet);
+            EnsemblePurge purge =
+                    new EnsemblePurge((id, query) -> session.jobs().run(id, query, Long.MAX_VALUE), out(), quiet);
             List<Long> members = session.members(member);
             if (reclaim && members.size() > 1 && !yes) {
                 throw new ToolException(
@@ -104,14 +105,22 @@ final class PurgeCommand extends ToolCommand {
                                 + " members, which undelete and recover need. Add --yes, or choose one with --member.",
                         Main.EXIT_INVALID);
             }
-            return reclaim ? purge.reclaim(members, connection) : purge.retain(members, count);
+            return reclaim
+                    ? purge.reclaim(members, () -> LogRollover.complete(connection))
+                    : purge.retain(members, count);
         }
     }
 
-    private int purgeFiles(DataLocation data) {
+    private int purgeFiles(DataLocation data) throws InterruptedException {
         Integer done = purgeBeside(data, main(), out());
         if (done != null) {
             return done;
+        }
+        Optional<LocalServer> running = LocalServer.of(data);
+        if (running.isPresent()) {
+            EnsemblePurge purge = new EnsemblePurge((id, query) -> running.get().run(query), out(), quiet);
+            List<Long> local = List.of(EnsemblePurge.LOCAL);
+            return reclaim ? purge.reclaim(local, () -> rollLog(data, main())) : purge.retain(local, count);
         }
         try (DataLocation.Opened opened = data.open(main())) {
             Console.printRepairs(opened.storage(), out());
@@ -175,14 +184,19 @@ final class PurgeCommand extends ToolCommand {
         if (failure.isPresent() || current.filter(Files::exists).isEmpty()) {
             return failure;
         }
-        String cause = connection(data, tools)
-                .map(connection -> LogRollover.complete(connection).orElse("The writes did not reach this server."))
-                .orElse("No plaintext client port is known.");
+        String cause = rollLog(data, tools).orElse("The writes did not reach this server.");
         // The old log file ends after the first snapshot, so only a second one covers all of it.
         return snapshotAndPurge(data, storage).or(() -> current.filter(Files::exists)
                 .map(file -> "The log file " + file + " (" + file.toFile().length()
                         + " bytes) remains, because only writes make the server begin a new one. " + cause
                         + " Repeat the command with --server HOST:PORT."));
+    }
+
+    /** Makes the server begin a new log file, or returns why that is not possible. */
+    private Optional<String> rollLog(DataLocation data, Main tools) {
+        return connection(data, tools)
+                .map(LogRollover::complete)
+                .orElse(Optional.of("No plaintext client port is known."));
     }
 
     private Optional<String> snapshotAndPurge(DataLocation data, Storage storage) {
@@ -231,7 +245,7 @@ final class PurgeCommand extends ToolCommand {
         printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()), out);
         return exitCode(
                 reclaim
-                        ? Optional.of(NO_SNAPSHOT + "this storage plugin cannot be purged while its server runs")
+                        ? Optional.of(NO_SNAPSHOT + "the server is not running. Start it and repeat the command")
                         : Optional.empty(),
                 out);
     }

@@ -1,12 +1,12 @@
 package io.zookit.cli;
 
 import io.zookit.config.Config;
-import io.zookit.kernel.StorageAdapters;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.DirectorySync;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.StorageAdapters;
 import io.zookit.tree.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.zookit.cli;
 
-import io.zookit.kernel.SnapshotRequestFile;
+import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

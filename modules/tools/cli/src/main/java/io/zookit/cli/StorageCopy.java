@@ -1,10 +1,10 @@
 package io.zookit.cli;
 
 import io.zookit.config.Config;
-import io.zookit.kernel.StorageAdapters;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A temporary copy of a storage's files, which a tool can open although a running server has locked the originals. */
+/**
+ * A temporary copy of a storage's files, which a tool can open without changing the originals. Only the files of the standard
+ * storages may be copied while their server runs; see {@link LocalServer}.
+ */
 final class StorageCopy {
     private final DataLocation place;
     private final Path directory;

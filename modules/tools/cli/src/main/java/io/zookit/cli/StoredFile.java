@@ -1,8 +1,8 @@
 package io.zookit.cli;
 
-import io.zookit.kernel.StoredData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StoredData;
 import io.zookit.tree.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,12 +2,12 @@ package io.zookit.storage.encrypted;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskStorageProvider;
-import io.zookit.kernel.StorageAdapters;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
+import io.zookit.storage.StorageAdapters;
 import io.zookit.tck.PluginUnderTest;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -66,7 +66,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 context.dataDirectory(),
                 context.logDirectory(),
                 options,
-                snapshotFormat(settings),
+                snapshotFormat(settings, context.storageCodecs()),
                 context.clock(),
                 context.random().nextLong(),
                 context.threads("snapshot-sync"),
@@ -74,11 +74,18 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                         disk, context.clock(), directory, segmentBytes, context.threads("log-prefill")));
     }
 
-    private static @Nullable SnapshotFormat snapshotFormat(Settings settings) {
+    private static @Nullable SnapshotFormat snapshotFormat(Settings settings, List<String> codecs) {
         return switch (settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT)) {
             case "" -> null;
             case "records" -> SnapshotFormat.RECORDS;
-            case "blocks" -> SnapshotFormat.BLOCKS;
+            case "blocks" -> {
+                if (!codecs.isEmpty()) {
+                    throw settings.invalid(
+                            SnapshotFormat.NAME,
+                            "a storage with the codec " + codecs.get(0) + " cannot use this format. Remove the key");
+                }
+                yield SnapshotFormat.BLOCKS;
+            }
             default -> throw settings.invalid(SnapshotFormat.NAME, "expected records or blocks");
         };
     }

@@ -1,117 +1,58 @@
 package com.example.zookit.journal;
 
-import io.zookit.spi.storage.FreeSpace;
-import io.zookit.spi.storage.SnapshotStore;
-import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.TransactionLog;
-import io.zookit.spi.storage.ValueStore;
+import io.zookit.spi.storage.BlobStore;
+import io.zookit.spi.storage.ByteStorage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.StandardCopyOption;
 
-/**
- * A storage that keeps its files in a data directory and a log directory, and locks both while it is open. Opened and
- * closed by the server's main thread.
- */
-final class JournalStorage implements Storage {
-    private final Folder data;
-    private final Folder logs;
-    private final JournalLog log;
-    private final JournalSnapshots snapshots;
-    private final JournalValues values;
-    private boolean isOpen;
+/** Keeps the log, the snapshots and the values in plain files. The server adds the formats and the checksums. */
+final class JournalStorage implements ByteStorage {
+    private Path data;
+    private FileBlobs log;
+    private FileBlobs snapshots;
 
-    JournalStorage(Folder data, Folder logs) {
-        this.data = data;
-        this.logs = logs;
-        log = new JournalLog(logs);
-        snapshots = new JournalSnapshots(data);
-        values = new JournalValues(data);
+    @Override
+    public void open(Path dataDirectory, Path logDirectory) throws IOException {
+        data = dataDirectory;
+        log = new FileBlobs(logDirectory);
+        snapshots = new FileBlobs(dataDirectory);
+        // A killed process may have created, renamed or deleted a file without syncing its directory.
+        log.syncDirectory();
+        snapshots.syncDirectory();
     }
 
     @Override
-    public void open() {
-        try {
-            data.open();
-            logs.open();
-            log.open();
-            isOpen = true;
-        } finally {
-            if (!isOpen) {
-                letGo();
-            }
-        }
-    }
-
-    @Override
-    public List<String> repairs() {
-        return log.repairs();
-    }
-
-    @Override
-    public String location() {
-        return data + " and " + logs;
-    }
-
-    /** Lets tools find, copy and set aside the data. */
-    @Override
-    public List<Path> paths() {
-        return List.of(data.path(), logs.path());
-    }
-
-    @Override
-    public TransactionLog log() {
-        requireOpen();
+    public BlobStore log() {
         return log;
     }
 
     @Override
-    public SnapshotStore snapshots() {
-        requireOpen();
+    public BlobStore snapshots() {
         return snapshots;
     }
 
     @Override
-    public ValueStore values() {
-        requireOpen();
-        return values;
-    }
-
-    @Override
-    public long usableBytes() {
-        requireOpen();
-        return Math.min(data.usableBytes(), logs.usableBytes());
-    }
-
-    @Override
-    public FreeSpace freeSpace() {
-        requireOpen();
-        return data.sharesVolumeWith(logs)
-                ? FreeSpace.shared(usableBytes())
-                : FreeSpace.separate(data.usableBytes(), logs.usableBytes());
-    }
-
-    private void requireOpen() {
-        if (!isOpen) {
-            throw new IllegalStateException("the storage is not open");
+    public byte[] get(String name) throws IOException {
+        try {
+            return Files.readAllBytes(data.resolve("value." + name));
+        } catch (NoSuchFileException neverWritten) {
+            return null;
         }
     }
 
+    /** Writes a temporary file and renames it, so that a crash leaves either the old or the new value. */
     @Override
-    public void close() {
-        if (isOpen) {
-            try {
-                log.end();
-            } finally {
-                letGo();
-            }
-        }
+    public void put(String name, byte[] value) throws IOException {
+        Path temporary = Files.write(data.resolve("value.tmp.new"), value);
+        FileBlobs.force(temporary);
+        Files.move(temporary, data.resolve("value." + name), StandardCopyOption.ATOMIC_MOVE);
+        snapshots.syncDirectory();
     }
 
-    /** Closes without writing anything, as in a power loss. */
-    void letGo() {
-        isOpen = false;
-        log.close();
-        logs.close();
-        data.close();
-    }
+    /** No file stays open between calls. A database would be closed here. */
+    @Override
+    public void close() {}
 }

@@ -11,6 +11,8 @@ import java.util.Optional;
  * <p>Data that a method documents as durable survives a power failure. Every failure is reported as a
  * {@link StorageException}. After a write failure the server stops without acknowledging anything further, and the only
  * operation that must still work is closing the storage.
+ *
+ * <p>A plugin that needs no formats of its own can implement the much smaller {@link ByteStorage} instead.
  */
 public interface Storage extends AutoCloseable {
     /**
@@ -71,7 +73,8 @@ public interface Storage extends AutoCloseable {
      * affected. Called instead of {@link #open}.
      *
      * @param count the number of newest valid snapshots to keep, at least 1
-     * @return false if this storage can be purged only while it is open, in which case nothing was done
+     * @return false if this storage can be purged only while it is open, in which case nothing was done and the
+     *     tool asks the server
      * @throws StorageException if the files cannot be read or deleted
      */
     default boolean purgeBeside(int count) {
@@ -81,7 +84,8 @@ public interface Storage extends AutoCloseable {
     /**
      * Returns read-only access to the snapshots and log files, which {@code zkTool.sh history} and related commands need. May be called
      * whether or not the storage is open. If it is empty, as by default, the server
-     * reads the history through {@link #log} and {@link #snapshots}, and tools open a copy of the {@link #paths}.
+     * reads the history through {@link #log} and {@link #snapshots}, and tools ask the server. While it is
+     * stopped, they open a copy of the {@link #paths}.
      */
     default Optional<StorageArchive> archive() {
         return Optional.empty();
@@ -120,7 +124,13 @@ public interface Storage extends AutoCloseable {
      */
     default void closesSoon() {}
 
-    /** Closes the storage. Data that was not synced may be lost. Idempotent, and safe after a failed {@link #open}. */
+    /**
+     * Closes the storage. Data that was not synced may be lost. Idempotent, and safe after a failed {@link #open}.
+     *
+     * <p>The server calls this only after every call to the log, the snapshots, the values, the inventory and the free space
+     * has returned, and after it has closed each {@link LogReader} and {@link SnapshotWriter}. No such call follows. An
+     * {@link #archive} and a {@link #readOnlyView} are independent of this.
+     */
     @Override
     void close();
 }

@@ -16,4 +16,11 @@ public final class UnreadableStorageException extends StorageException {
     public UnreadableStorageException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    /** Returns whether the failure of a read comes from the device, as opposed to missing permissions, for example. */
+    public static boolean isDeviceError(Exception failure) {
+        // Java exposes an errno only as text: these are the texts of EIO in glibc and in musl.
+        String text = String.valueOf(failure.getMessage());
+        return text.contains("Input/output error") || text.contains("I/O error");
+    }
 }

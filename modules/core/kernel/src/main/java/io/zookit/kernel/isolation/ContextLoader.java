@@ -3,6 +3,7 @@ package io.zookit.kernel.isolation;
 import io.zookit.spi.PluginProvider;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.guard.GuardedStorage;
 import java.util.function.Supplier;
 
 /**
@@ -59,7 +60,7 @@ public final class ContextLoader {
             return product;
         }
         if (product instanceof Storage storage) {
-            return new IsolatedStorage(storage, this);
+            return new GuardedStorage(storage, loader);
         }
         return product instanceof AuthScheme scheme ? new IsolatedScheme(scheme, this) : product;
     }

@@ -6,8 +6,8 @@ import io.zookit.config.PluginDefaults;
 import io.zookit.config.Problem;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
+import io.zookit.storage.StorageSelection;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.Optional;
  * plugins that are not named by a {@code plugin.<kind>} key.
  */
 public final class Selection {
-    private static final String WRAPPERS = "plugin.storageWrappers";
 
     private final Map<PluginName, ConfigEntry> chosen = new LinkedHashMap<>();
     private final Map<PluginName, String> consequences = new HashMap<>();
@@ -52,42 +51,14 @@ public final class Selection {
         return selection;
     }
 
-    /** Returns the name of the selected storage: its id, preceded by those of its codecs, as in {@code encrypted+mapdb}. */
-    public static String storage(Config config) {
-        return PluginDefaults.selection(config, PluginKind.STORAGE.word())
-                .value()
-                .replace(" ", "");
-    }
-
-    /** Returns the ids of the storage plugin and its codecs, innermost first. */
-    public static List<String> storageFormat(Config config) {
-        return reversed(storage(config).split("\\+", -1));
-    }
-
-    /** Returns the ids of the storage plugin, its codecs and its wrappers, innermost first. */
-    public static List<String> storageLayers(Config config) {
-        List<String> layers = storageFormat(config);
-        String wrappers = config.text(WRAPPERS).orElse("").replace(" ", "");
-        if (!wrappers.isEmpty()) {
-            layers.addAll(reversed(wrappers.split(",", -1)));
-        }
-        return layers;
-    }
-
-    private static List<String> reversed(String[] ids) {
-        List<String> list = new ArrayList<>(List.of(ids));
-        Collections.reverse(list);
-        return list;
-    }
-
     private void chooseStorage() {
         ConfigEntry storage = PluginDefaults.selection(config, PluginKind.STORAGE.word());
-        List<String> layers = storageLayers(config);
+        List<String> layers = StorageSelection.layers(config);
         for (int i = 0; i < layers.size(); i++) {
             String id = layers.get(i);
-            ConfigEntry entry = i < storageFormat(config).size()
+            ConfigEntry entry = i < StorageSelection.format(config).size()
                     ? storage
-                    : config.entry(WRAPPERS).orElseThrow();
+                    : config.entry(StorageSelection.WRAPPERS_KEY).orElseThrow();
             if (id.isEmpty() || id.contains(",")) {
                 problems.add(Problem.error(entry, "expected the id of one plugin."));
             } else if (chosen.putIfAbsent(new PluginName(PluginKind.STORAGE, id), entry) != null) {

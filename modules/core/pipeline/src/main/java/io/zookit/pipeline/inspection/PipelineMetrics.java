@@ -5,8 +5,9 @@ import io.zookit.integrity.DataState;
 import io.zookit.monitoring.QuotaMetrics;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.Summary;
+import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.arrival.AuthenticateStage;
-import io.zookit.pipeline.snapshot.Recovery;
+import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.spi.ServerClock;
 import java.util.function.DoubleSupplier;
@@ -23,7 +24,7 @@ public final class PipelineMetrics {
 
     public PipelineMetrics(
             ServerClock clock,
-            Recovery.Recovered recovered,
+            Recovery.Recovered<SessionRecovery> recovered,
             AuthenticateStage authenticate,
             DoubleSupplier dropProbability) {
         this.beganMillis = clock.monotonicMillis();

@@ -5,12 +5,9 @@ import io.zookit.spi.ServerClock;
 import io.zookit.wire.MemberQuery;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs each {@link MemberJob} on its own thread, while the operator's tool polls for its output. Every poll is a short query, so a job may take
@@ -23,8 +20,6 @@ public final class MemberJobs implements TimedTask, AutoCloseable {
     static final int JOBS_MAX = 4;
 
     static final int IDLE_MILLIS_MAX = 15_000;
-
-    private static final Logger LOG = LoggerFactory.getLogger(MemberJobs.class);
 
     private record Started(JobOutput output, long polledMillis) {}
 
@@ -72,13 +67,7 @@ public final class MemberJobs implements TimedTask, AutoCloseable {
     private static void run(MemberJob job, MemberQuery query, JobOutput output) {
         String failure = "it has failed; see its log";
         try {
-            job.run(query, output);
-            failure = null;
-        } catch (CancellationException cancelled) {
-            failure = "it has lost its leader or is stopping";
-        } catch (RuntimeException failed) {
-            LOG.warn("An operator's job has failed: {}, {}", query.kind(), failed.toString());
-            failure = failed.getMessage() == null ? failed.toString() : failed.getMessage();
+            failure = job.attempt(query, output).orElse(null);
         } finally {
             output.end(failure);
         }

@@ -1,9 +1,10 @@
 package io.zookit.pipeline.role;
 
+import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.apply.ApplyStage;
 import io.zookit.pipeline.apply.CommitStage;
 import io.zookit.pipeline.ensemble.RequestForwarder;
-import io.zookit.pipeline.snapshot.Recovery;
+import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
@@ -32,7 +33,7 @@ public final class StateReloader {
     private final CommitStage commit;
     private final ConfigNodeUpdater configNode;
     private final Snapshots snapshots;
-    private final Supplier<Recovery.Recovered> recovery;
+    private final Supplier<Recovery.Recovered<SessionRecovery>> recovery;
 
     /**
      * Creates the reloader.
@@ -48,7 +49,7 @@ public final class StateReloader {
             CommitStage commit,
             ConfigNodeUpdater configNode,
             Snapshots snapshots,
-            Supplier<Recovery.Recovered> recovery) {
+            Supplier<Recovery.Recovered<SessionRecovery>> recovery) {
         this.state = server.state();
         this.consensus = server.ensemble();
         this.forwarder = forwarder;
@@ -79,9 +80,9 @@ public final class StateReloader {
         roles.prepareForReload();
         // Release the old state first, because the heap may not hold both.
         state.replace(new DataTree(state.tree().options()), new SessionTable<>());
-        Recovery.Recovered recovered = recovery.get();
-        state.replace(recovered.tree(), recovered.sessions());
-        state.history(recovered.history());
+        Recovery.Recovered<SessionRecovery> recovered = recovery.get();
+        state.replace(recovered.tree(), recovered.sessions().table());
+        state.history(recovered.sessions().history());
         apply.digests().comparison().restart(recovered.inStep(), recovered.mismatchZxid());
         configNode.stateReplaced();
         proposals.restart(recovered.lastZxid());

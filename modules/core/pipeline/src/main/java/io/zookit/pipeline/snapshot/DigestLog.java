@@ -2,6 +2,7 @@ package io.zookit.pipeline.snapshot;
 
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.words.ServerFacts.DigestAt;
+import io.zookit.persistence.DigestComparison;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayDeque;
 import java.util.List;

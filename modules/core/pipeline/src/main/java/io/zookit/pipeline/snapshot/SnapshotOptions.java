@@ -1,5 +1,8 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.persistence.RetentionPolicy;
+import io.zookit.persistence.SnapshotPolicy;
+
 /**
  * The options for taking and retaining snapshots.
  *

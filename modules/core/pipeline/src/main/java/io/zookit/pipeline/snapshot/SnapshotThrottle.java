@@ -1,5 +1,6 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.persistence.ReplayBudget;
 import java.util.concurrent.TimeUnit;
 
 /**

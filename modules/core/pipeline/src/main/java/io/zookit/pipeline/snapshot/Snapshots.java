@@ -3,6 +3,13 @@ package io.zookit.pipeline.snapshot;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.monitoring.Statistics;
+import io.zookit.persistence.LearnerSnapshot;
+import io.zookit.persistence.Purger;
+import io.zookit.persistence.ReplayBudget;
+import io.zookit.persistence.SnapshotChunk;
+import io.zookit.persistence.SnapshotOutput;
+import io.zookit.persistence.SnapshotPolicy;
+import io.zookit.persistence.SnapshotWriteJob;
 import io.zookit.pipeline.log.DiskSpaceMonitor;
 import io.zookit.pipeline.log.LogGrowthCounter;
 import io.zookit.pipeline.schedule.Workers;
@@ -178,7 +185,7 @@ public final class Snapshots implements AutoCloseable {
         this.workers = workers;
         this.random = random;
         this.options = options;
-        this.purger = new Purger(storage, options.retention(), clock, statistics);
+        this.purger = new Purger(storage, options.retention(), clock, new SnapshotStatistics(statistics, clock));
         this.transactionsWanted = drawNext();
         this.budget = recoveredBudget();
         this.hasReplayed = logGrowth.transactions() > 0;
@@ -496,7 +503,7 @@ public final class Snapshots implements AutoCloseable {
                 isLogged,
                 openSessions(),
                 clock,
-                statistics,
+                new SnapshotStatistics(statistics, clock),
                 announce,
                 announceTaken);
         if (!start(started)) {

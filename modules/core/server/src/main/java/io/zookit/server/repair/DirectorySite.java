@@ -2,13 +2,13 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.integrity.StorageSite;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
-import io.zookit.kernel.files.Directories;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ public final class DirectorySite implements StorageSite {
     @Override
     public Optional<String> obstacle() {
         try {
-            if (aside.ownPaths().isEmpty() && !StorageOwnership.isStandard(StorageComparison.storage(config))) {
+            if (aside.ownPaths().isEmpty() && !StorageOwnership.isStandard(StorageSelection.name(config))) {
                 return Optional.of("the storage plugin has no files of its own in the data directories");
             }
             for (Path path : aside.paths()) {

@@ -5,7 +5,7 @@ import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
 import io.zookit.integrity.IntegrityOptions;
-import io.zookit.kernel.StorageComparison;
+import io.zookit.storage.StorageSelection;
 
 /** Reads the {@link IntegrityOptions} from a configuration. */
 public final class IntegritySettings {
@@ -18,7 +18,7 @@ public final class IntegritySettings {
 
     /** @param repairable whether the server is an ensemble member whose consensus can repair it */
     public static IntegrityOptions of(Config config, boolean repairable) {
-        String storage = StorageComparison.storage(config);
+        String storage = StorageSelection.name(config);
         boolean forceSync = config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + ".forceSync")
                 .or(() -> config.entry("forceSync"))
                 .flatMap(entry -> ValueText.flag(config.meaning(entry)))

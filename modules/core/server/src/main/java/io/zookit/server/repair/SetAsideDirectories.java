@@ -1,10 +1,10 @@
 package io.zookit.server.repair;
 
 import io.zookit.config.Config;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
-import io.zookit.kernel.files.Directories;
+import io.zookit.storage.Directories;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -86,7 +86,7 @@ public final class SetAsideDirectories {
 
     /** Returns the existing files and directories of the configured storage. */
     List<Path> ownPaths() throws IOException {
-        return StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(StorageComparison.storage(config));
+        return StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(StorageSelection.name(config));
     }
 
     /** Returns what has to be moved. An empty storage would refuse to start beside the data of another one. */

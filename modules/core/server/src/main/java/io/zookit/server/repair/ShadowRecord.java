@@ -1,6 +1,6 @@
 package io.zookit.server.repair;
 
-import io.zookit.kernel.files.Directories;
+import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

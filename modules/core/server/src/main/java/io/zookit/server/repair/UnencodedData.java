@@ -2,9 +2,9 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.history.IndexDirectory;
-import io.zookit.kernel.StorageComparison;
-import io.zookit.kernel.StorageOwnership;
-import io.zookit.kernel.StoredData;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -57,7 +57,7 @@ public final class UnencodedData {
      * @param encoded selects the storage whose codecs are expected
      */
     public static List<String> warnings(Config encoded, List<Config> searched) {
-        List<String> codecs = codecsOf(StorageComparison.storage(encoded));
+        List<String> codecs = codecsOf(StorageSelection.name(encoded));
         if (codecs.isEmpty()) {
             return List.of();
         }

@@ -12,6 +12,7 @@ import java.util.Map;
 final class EditedServer extends ClassLoader {
     private static final String OPERATION = "io.zookit.operation.";
     private static final String MONITORING = "io.zookit.monitoring.";
+    private static final String PERSISTENCE = "io.zookit.persistence.";
     private static final String PIPELINE = "io.zookit.pipeline.";
     private static final String SIMULATOR = "io.zookit.simulator.";
 
@@ -24,11 +25,13 @@ final class EditedServer extends ClassLoader {
             "recipes",
             List.of("io.zookit.recipes.", SIMULATOR),
             "tree",
-            List.of("io.zookit.tree.", OPERATION, MONITORING, PIPELINE, SIMULATOR),
+            List.of("io.zookit.tree.", PERSISTENCE, OPERATION, MONITORING, PIPELINE, SIMULATOR),
             "operation",
             List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR),
             "integrity",
-            List.of("io.zookit.integrity.", PIPELINE, SIMULATOR),
+            List.of("io.zookit.integrity.", PERSISTENCE, PIPELINE, SIMULATOR),
+            "persistence",
+            List.of(PERSISTENCE, PIPELINE, SIMULATOR),
             "pipeline",
             List.of(PIPELINE, SIMULATOR),
             "protocol-keeper",

@@ -1,0 +1,172 @@
+package io.zookit.persistence;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Decides which files a purge deletes. Everything before one snapshot, the <em>base</em>, is deleted. In descending
+ * order of precedence, the base is chosen so that writes and the next snapshot have room, the configured number of
+ * snapshots remains, the history stays within its budget, and the history reaches back far enough. Each
+ * {@link Volume} is charged only for its own files.
+ */
+final class PurgePlan {
+    /** The base that stands for keeping the whole log. */
+    static final long KEEP_LOG = -1;
+
+    /** Free space that the history leaves for preallocated log files, in addition to twice the needed space. */
+    private static final long RESERVE_BYTES = 128L << 20;
+
+    /** The history keeps about this many snapshots for its duration, and twice as many for its budget. */
+    private static final int HISTORY_SNAPSHOTS = 4;
+
+    private final StoredFiles files;
+    private final NavigableSet<Long> valid;
+    private final NavigableSet<Long> thinned = new TreeSet<>();
+    private final long recoveryBase;
+    private long base;
+
+    /**
+     * Computes the plan.
+     *
+     * @param corrupt the snapshots that are known to be corrupt
+     * @param unbrokenFrom see {@link io.zookit.spi.storage.TransactionLog#unbrokenFrom}
+     */
+    PurgePlan(
+            StoredFiles files,
+            Set<Long> corrupt,
+            long unbrokenFrom,
+            RetentionPolicy policy,
+            List<Volume> volumes,
+            long nowMillis) {
+        this.files = files;
+        valid = new TreeSet<>(files.snapshots().keySet());
+        valid.removeAll(corrupt);
+        // With too few snapshots the whole log is kept, so that recovery can do without one that becomes corrupt.
+        recoveryBase = valid.descendingSet().stream()
+                .skip(policy.snapshots() - 1L)
+                .findFirst()
+                .orElse(KEEP_LOG);
+        long[] budgets = volumes.stream()
+                .mapToLong(volume -> policy.budgetBytes(spareBytes(volume)))
+                .toArray();
+        long logBudget = budgets[budgets.length - 1];
+        base = policy.historyMillis() == 0 ? recoveryBase : newestCompletedBy(nowMillis - policy.historyMillis());
+        if (unbrokenFrom != 0) {
+            thinOut(unbrokenFrom, policy.historyMillis() / HISTORY_SNAPSHOTS, logBudget / (2 * HISTORY_SNAPSHOTS));
+        }
+        for (int i = 0; i < budgets.length; i++) {
+            Volume volume = volumes.get(i);
+            shortenHistory(candidate -> freedOn(volume, candidate), budgets[i]);
+        }
+        shortenHistory(this::freedBy, policy.budgetBytes(Long.MAX_VALUE));
+        volumes.forEach(this::makeRoom);
+    }
+
+    private long spareBytes(Volume volume) {
+        return volume.freeBytes()
+                + freedOn(volume, recoveryBase)
+                - 2 * volume.neededBytes()
+                - volume.portion(0, RESERVE_BYTES);
+    }
+
+    private void shortenHistory(LongUnaryOperator freedBy, long budgetBytes) {
+        while (base < recoveryBase && freedBy.applyAsLong(recoveryBase) - freedBy.applyAsLong(base) > budgetBytes) {
+            base = Objects.requireNonNull(valid.higher(base));
+        }
+    }
+
+    private long newestCompletedBy(long millis) {
+        return valid.headSet(recoveryBase, true).descendingSet().stream()
+                .filter(zxid -> snapshot(zxid).completedMillis() <= millis)
+                .findFirst()
+                .orElse(KEEP_LOG);
+    }
+
+    /**
+     * Drops snapshots of the history that are close to their predecessor, because the log reproduces their state. A
+     * snapshot before the unbroken part of the log is kept: it may be the first state after a gap.
+     */
+    private void thinOut(long unbrokenFrom, long distanceMillis, long distanceBytes) {
+        Long kept = valid.ceiling(base);
+        if (kept == null || kept >= recoveryBase) {
+            return;
+        }
+        for (long zxid : valid.subSet(kept, false, recoveryBase, false)) {
+            StoredFiles.Snapshot snapshot = snapshot(zxid);
+            boolean isClose = snapshot.completedMillis() - snapshot(kept).completedMillis() < distanceMillis
+                    && files.logBytesUpTo(zxid) - files.logBytesUpTo(kept) < Math.max(snapshot.bytes(), distanceBytes);
+            if (isClose && zxid >= unbrokenFrom) {
+                thinned.add(zxid);
+            } else {
+                kept = zxid;
+            }
+        }
+        valid.removeAll(thinned);
+    }
+
+    /**
+     * Gives up snapshots that recovery could fall back on, as few as possible, if the disk is about to fill. Nothing is
+     * given up if other files have filled the disk, so that writes would be rejected even with a single snapshot.
+     */
+    private void makeRoom(Volume volume) {
+        if (volume.floorBytes() == 0 || volume.freeBytes() + files.bytesOn(volume) < volume.neededBytes()) {
+            return;
+        }
+        for (long next : valid.tailSet(base, false)) {
+            if (volume.freeBytes() + freedOn(volume, base) >= volume.targetBytes()) {
+                return;
+            }
+            base = next;
+        }
+    }
+
+    private StoredFiles.Snapshot snapshot(long zxid) {
+        return Objects.requireNonNull(files.snapshots().get(zxid));
+    }
+
+    private long freedBy(long candidate) {
+        return snapshotBytesFreedBy(candidate) + files.logBytesUpTo(candidate);
+    }
+
+    private long freedOn(Volume volume, long candidate) {
+        return volume.portion(snapshotBytesFreedBy(candidate), files.logBytesUpTo(candidate));
+    }
+
+    private long snapshotBytesFreedBy(long candidate) {
+        long bytes = 0;
+        for (Map.Entry<Long, StoredFiles.Snapshot> snapshot : files.snapshots().entrySet()) {
+            if (snapshot.getKey() < candidate || thinned.contains(snapshot.getKey())) {
+                bytes += snapshot.getValue().bytes();
+            }
+        }
+        return bytes;
+    }
+
+    /** Returns the zxid of the oldest snapshot to keep, up to which the log is deleted, or {@link #KEEP_LOG}. */
+    long base() {
+        return base;
+    }
+
+    /** Returns the snapshots to delete, oldest first. */
+    NavigableSet<Long> deletedSnapshots() {
+        NavigableSet<Long> deleted =
+                new TreeSet<>(files.snapshots().headMap(base).keySet());
+        deleted.addAll(thinned);
+        return deleted;
+    }
+
+    /** Returns the disk space that the plan frees. */
+    long freedBytes() {
+        return freedBy(base);
+    }
+
+    /** Returns whether low disk space leaves recovery with less than the policy specifies. */
+    boolean isForced() {
+        return base > recoveryBase;
+    }
+}

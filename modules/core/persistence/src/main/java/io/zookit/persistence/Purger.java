@@ -1,0 +1,233 @@
+package io.zookit.persistence;
+
+import io.zookit.model.Zxid;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageInventory;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes old snapshots and log files according to a {@link RetentionPolicy}, and reports where the history starts. A
+ * purge runs after each snapshot. If the storage has a {@link StorageInventory}, a worker also purges periodically,
+ * because history expires and the disk fills without a snapshot too. A failure only wastes disk space. Thread-safe.
+ */
+public final class Purger {
+    private static final Logger LOG = LoggerFactory.getLogger(Purger.class);
+    private static final long INTERVAL_MILLIS = 5_000;
+
+    private final Storage storage;
+    private final RetentionPolicy policy;
+    private final ServerClock clock;
+    private final PersistenceMetrics metrics;
+
+    /** Held during a purge; guards the verifier. */
+    private final Object purging = new Object();
+
+    private final SnapshotVerifier verifier;
+    private final HistoryStart historyStart;
+
+    private volatile boolean failing;
+
+    private volatile JobRunner.@Nullable Worker worker;
+    private volatile boolean suspended;
+    private volatile boolean closed;
+    private volatile long floorBytes;
+    private volatile long nextSnapshotBytes;
+    private volatile long newestSnapshotBytes;
+
+    public Purger(Storage storage, RetentionPolicy policy, ServerClock clock, PersistenceMetrics metrics) {
+        this.storage = storage;
+        this.policy = policy;
+        this.clock = clock;
+        this.metrics = metrics;
+        this.verifier = new SnapshotVerifier(storage, this::isSuspended);
+        this.historyStart = new HistoryStart(storage);
+    }
+
+    /** Starts the periodic work. */
+    public void start(JobRunner workers) {
+        worker = workers.begin("purge", this::work);
+    }
+
+    private long work() {
+        if (closed) {
+            return JobRunner.OVER;
+        }
+        run(false);
+        return closed ? JobRunner.OVER : INTERVAL_MILLIS;
+    }
+
+    /**
+     * Sets the free space that a purge must provide.
+     *
+     * @param floor the free space below which writes are rejected
+     * @param snapshot the space that the next snapshot, or the rest of the current one, needs
+     */
+    public void needSpace(long floor, long snapshot) {
+        floorBytes = floor;
+        nextSnapshotBytes = snapshot;
+    }
+
+    /** Makes the worker purge now. */
+    public void wake() {
+        JobRunner.Worker current = worker;
+        if (current != null) {
+            current.wake();
+        }
+    }
+
+    /** Returns the size of the newest snapshot at the last purge, or 0 if it is unknown. */
+    public long newestSnapshotBytes() {
+        return newestSnapshotBytes;
+    }
+
+    /** Purges on the calling thread, which has just completed a snapshot. */
+    void afterSnapshot() {
+        run(true);
+    }
+
+    /**
+     * Keeps a number of valid snapshots and the log that they need, regardless of the policy. Runs on the calling thread.
+     *
+     * @throws CancellationException if purging is suspended
+     */
+    public void purgeNow(int count) {
+        synchronized (purging) {
+            // The remaining snapshots may become the only copy of the data, so an earlier check is not enough.
+            verifier.forget();
+            purgeByCount(count);
+        }
+        reportHistoryStart();
+    }
+
+    private void run(boolean afterSnapshot) {
+        try {
+            synchronized (purging) {
+                if (afterSnapshot) {
+                    verifier.retryCorrupt();
+                    failing = false;
+                }
+                purge(afterSnapshot);
+            }
+            reportHistoryStart();
+            failing = false;
+        } catch (CancellationException leaderLost) {
+            LOG.debug("Purge postponed because the server has lost its leader or is stopping");
+        } catch (RuntimeException failure) {
+            if (!failing) {
+                LOG.error("Failed to purge or list older snapshots and transaction logs; retrying later", failure);
+            }
+            failing = true;
+        }
+    }
+
+    private void purge(boolean afterSnapshot) {
+        if (!policy.purges() || suspended) {
+            return;
+        }
+        // A repair may have replaced the storage, so the inventory is not kept.
+        StorageInventory files = storage.inventory().orElse(null);
+        if (files != null) {
+            purgeByPlan(files, afterSnapshot);
+        } else if (afterSnapshot) {
+            purgeByCount(policy.snapshots());
+        }
+    }
+
+    /** Reads the disk without the purge lock, because a role change waits for that lock. */
+    private void reportHistoryStart() {
+        StorageInventory files = storage.inventory().orElse(null);
+        if (files != null) {
+            synchronized (historyStart) {
+                metrics.historyStart(historyStart.millis(files.logFiles()));
+            }
+        }
+    }
+
+    /** Keeps the whole log while there are too few valid snapshots, so that recovery can do without one of them. */
+    private void purgeByCount(int count) {
+        int valid = verifier.verify(storage.snapshots().zxids(), count);
+        if (valid > 0) {
+            long oldest = storage.snapshots().retain(count);
+            if (valid == count) {
+                storage.log().purgeBefore(oldest + 1);
+            }
+        }
+    }
+
+    private void purgeByPlan(StorageInventory inventory, boolean afterSnapshot) {
+        StoredFiles files = StoredFiles.list(storage.snapshots(), inventory);
+        Map.Entry<Long, StoredFiles.Snapshot> newest = files.snapshots().lastEntry();
+        newestSnapshotBytes = newest == null ? 0 : newest.getValue().bytes();
+        List<Volume> volumes = Volume.of(storage.freeSpace(), floorBytes, nextSnapshotBytes);
+        PurgePlan draft = plan(files, volumes);
+        if (!afterSnapshot && draft.freedBytes() == 0) {
+            return;
+        }
+        if (draft.isForced() && draft.freedBytes() > 0) {
+            // The remaining snapshot may become the only copy of the data, so an earlier check is not enough.
+            verifier.forget();
+        }
+        verifier.verify(List.copyOf(files.snapshots().descendingKeySet()), policy.snapshots());
+        PurgePlan plan = plan(files, volumes);
+        if (plan.isForced() && plan.freedBytes() > 0) {
+            LOG.warn(
+                    "Low disk space in {}: {}. Deleting everything before the snapshot of zxid {},"
+                            + " which leaves less than autopurge.snapRetainCount specifies. Enlarge the volume",
+                    storage.location(),
+                    volumes.stream().map(Volume::describe).collect(Collectors.joining("; ")),
+                    Zxid.text(plan.base()));
+        }
+        for (long zxid : plan.deletedSnapshots()) {
+            if (suspended) {
+                return;
+            }
+            inventory.deleteSnapshot(zxid);
+        }
+        if (plan.base() != PurgePlan.KEEP_LOG) {
+            storage.log().purgeBefore(plan.base() + 1);
+        }
+    }
+
+    private PurgePlan plan(StoredFiles files, List<Volume> volumes) {
+        // Only thinning needs the value, and a storage may have to read log files for it.
+        long unbrokenFrom = files.snapshots().size() > policy.snapshots() + 1L
+                ? storage.log().unbrokenFrom()
+                : 0;
+        return new PurgePlan(files, verifier.corrupt(), unbrokenFrom, policy, volumes, clock.wallMillis());
+    }
+
+    private boolean isSuspended() {
+        return suspended;
+    }
+
+    /** Aborts a purge in progress, waits for its end, and prevents purges until {@link #resume} is called. */
+    public void suspend() {
+        suspended = true;
+        synchronized (purging) {
+            // While purging is suspended, a leader's snapshot may replace one that could not be read.
+            verifier.retryCorrupt();
+        }
+    }
+
+    public void resume() {
+        suspended = false;
+    }
+
+    /** Stops the worker and waits for it. */
+    public void close() {
+        closed = true;
+        suspend();
+        JobRunner.Worker current = worker;
+        if (current != null) {
+            current.wake();
+            current.join();
+        }
+    }
+}

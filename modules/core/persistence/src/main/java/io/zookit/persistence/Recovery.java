@@ -1,0 +1,224 @@
+package io.zookit.persistence;
+
+import io.zookit.integrity.SnapshotDigestCheck;
+import io.zookit.integrity.StateReader;
+import io.zookit.model.Zxid;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.tree.BrokenSnapshotException;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.Outcome;
+import io.zookit.tree.TreeListener;
+import io.zookit.tree.TreeOptions;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.LoggedTxn;
+import io.zookit.wire.TxnCodec;
+import io.zookit.wire.WireFormatException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recovers the state by loading the newest valid snapshot and replaying the transaction log that follows the snapshot.
+ * At startup this runs before any client is served. A gap in the history, or a log without the snapshot that it builds
+ * on, fails the recovery, so the server never serves a state that lacks acknowledged writes.
+ *
+ * @param <S> the receiver of the sessions
+ */
+public final class Recovery<S extends RecoveredSessions> {
+    private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+
+    private final Storage storage;
+    private final TreeOptions treeOptions;
+    private final ServerClock clock;
+    private final RecoveryProgress progress;
+    private final ThreadFactory threads;
+    private final Function<DataTree, S> newSessions;
+
+    private DigestComparison digests = new DigestComparison(true);
+    private long digestsCountFrom;
+    private boolean fromBlocks;
+
+    /**
+     * Prepares a recovery.
+     *
+     * @param threads creates the thread that builds a large tree while the caller reads the storage
+     * @param newSessions creates the receiver of the sessions, for a tree that has been loaded from a snapshot
+     */
+    public Recovery(
+            Storage storage,
+            TreeOptions treeOptions,
+            ServerClock clock,
+            RecoveryProgress progress,
+            ThreadFactory threads,
+            Function<DataTree, S> newSessions) {
+        this.storage = storage;
+        this.treeOptions = treeOptions;
+        this.clock = clock;
+        this.progress = progress;
+        this.threads = threads;
+        this.newSessions = newSessions;
+    }
+
+    /**
+     * The result of a recovery.
+     *
+     * @param lastZxid the newest zxid, or 0 for an empty storage
+     * @param snapshotZxid the zxid of the loaded snapshot, or 0 if there was none
+     * @param fromBlocks whether that snapshot was stored as blocks
+     * @param replayed the number of transactions replayed from the log
+     * @param replayedBytes the total size of these transactions
+     * @param snapshotMillis the time taken to load the snapshot
+     * @param tookMillis the total recovery time
+     * @param inStep whether the tree matches the digests recorded in the storage
+     * @param mismatchZxid the zxid since which it has not matched them, or 0
+     */
+    public record Recovered<S extends RecoveredSessions>(
+            DataTree tree,
+            S sessions,
+            long lastZxid,
+            long snapshotZxid,
+            boolean fromBlocks,
+            long replayed,
+            long replayedBytes,
+            long snapshotMillis,
+            long tookMillis,
+            boolean inStep,
+            long mismatchZxid) {
+        /** Returns a one-line summary for the server log. */
+        public String text() {
+            // Avoids String.format, whose first call loads locale data and takes a tenth of the startup time.
+            return "zxid 0x" + Long.toHexString(lastZxid) + ", " + tree.nodeCount() + " znodes, " + sessions.size()
+                    + " sessions (snapshot 0x" + Long.toHexString(snapshotZxid) + ", " + replayed
+                    + " transactions replayed) in " + tookMillis + " ms";
+        }
+    }
+
+    /**
+     * Recovers the state from the storage. A snapshot that the preloader has loaded is not read again.
+     *
+     * @throws CorruptStorageException if the history has a gap or its beginning is missing
+     * @throws StorageException if a read fails and the readable data is incomplete
+     */
+    public Recovered<S> recover(SnapshotPreloader preloader) {
+        long began = clock.monotonicMillis();
+        return SnapshotDigestCheck.recover(digestCheck -> recover(preloader, digestCheck, began));
+    }
+
+    private Recovered<S> recover(SnapshotPreloader preloader, SnapshotDigestCheck digestCheck, long began) {
+        digests = new DigestComparison(true);
+        progress.begin(storage.log().lastZxid());
+        StateReader reader = new StateReader(
+                storage,
+                failure ->
+                        LOG.warn("A snapshot is corrupt or unreadable, trying an older one: {}", failure.getMessage()));
+        SnapshotLoad preloaded = preloader.take();
+        Base base = reader.loadSnapshot(zxid -> base(zxid, preloaded, digestCheck))
+                .orElseGet(() -> new Base(new DataTree(treeOptions), 0));
+        long snapshotMillis = clock.monotonicMillis() - began;
+        replay(reader, base);
+        long lastZxid = base.tree.lastZxid();
+        return new Recovered<>(
+                base.tree,
+                base.sessions,
+                lastZxid,
+                base.zxid,
+                fromBlocks,
+                base.replayed,
+                base.replayedBytes,
+                snapshotMillis,
+                clock.monotonicMillis() - began,
+                digests.isInStep(),
+                digests.mismatches() == 0 ? 0 : digests.mismatchZxid());
+    }
+
+    private final class Base {
+        final DataTree tree;
+        final S sessions;
+        final long zxid;
+        long replayed;
+        long replayedBytes;
+
+        Base(DataTree tree, long zxid) {
+            this.tree = tree;
+            this.sessions = newSessions.apply(tree);
+            this.zxid = zxid;
+        }
+    }
+
+    private Base base(long zxid, @Nullable SnapshotLoad preloaded, SnapshotDigestCheck digestCheck) {
+        progress.snapshot(zxid);
+        SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid, digestCheck);
+        fromBlocks = load.fromBlocks();
+        digestsCountFrom = load.exactFrom();
+        digests.restart(load.isComparable(), 0);
+        digestCheck.accepted().ifPresent(mismatch -> {
+            LOG.error(
+                    "Digest mismatch in the {}. Using it, because its checksums are valid and no older snapshot can replace it."
+                            + " The data or the digest is wrong; see \"Digest mismatch\" in the runbook",
+                    mismatch);
+            digests.restart(false, zxid);
+        });
+        Base base = new Base(load.tree, zxid);
+        load.sessions.forEach(session -> base.sessions.add(session.id(), session.timeoutMillis()));
+        return base;
+    }
+
+    private SnapshotLoad load(long zxid, SnapshotDigestCheck digestCheck) {
+        try (SnapshotLoad load = new SnapshotLoad(zxid, treeOptions, progress, threads, digestCheck)) {
+            storage.snapshots().read(zxid, load);
+            load.finish();
+            return load;
+        } catch (BrokenSnapshotException | WireFormatException malformed) {
+            throw new CorruptStorageException(
+                    "snapshot of " + Zxid.text(zxid) + ": " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private void replay(StateReader reader, Base base) {
+        try (RecoveryApplier work = new RecoveryApplier(threads)) {
+            reader.replay((zxid, record) -> {
+                int bytes = record.remaining();
+                LoggedTxn logged = decode(zxid, record);
+                work.add(() -> replay(base, zxid, logged, bytes), 1, bytes);
+                base.replayed++;
+                base.replayedBytes += bytes;
+                progress.transaction(zxid);
+            });
+            work.finish();
+        }
+    }
+
+    private LoggedTxn decode(long zxid, ByteBuffer record) {
+        try {
+            return TxnCodec.read(new JuteReader(record));
+        } catch (WireFormatException malformed) {
+            throw new CorruptStorageException(storage.location() + ": the record of " + Zxid.text(zxid)
+                    + " is not a valid transaction: " + malformed.getMessage());
+        }
+    }
+
+    private void replay(Base base, long zxid, LoggedTxn logged, int recordBytes) {
+        Outcome outcome = base.tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
+        base.sessions.replayed(logged.header(), logged.txn(), recordBytes, outcome);
+        compareDigest(zxid, logged.digest(), base.tree.digest());
+    }
+
+    private void compareDigest(long zxid, LoggedTxn.@Nullable Digest recorded, long computed) {
+        if (recorded != null
+                && treeOptions.digestEnabled()
+                && zxid >= digestsCountFrom
+                && digests.diverges(zxid, recorded, computed)) {
+            LOG.error(
+                    "digest mismatch after {}: logged {}, computed {}. The recovered data differs from the data at the time of that transaction",
+                    Zxid.text(zxid),
+                    recorded.value(),
+                    computed);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+/** Writes snapshots, recovers the state from a storage, and purges old snapshots and logs. */
+module io.zookit.persistence {
+    requires transitive io.zookit.spi;
+    requires transitive io.zookit.tree;
+    requires transitive io.zookit.wire;
+    requires io.zookit.integrity;
+    requires org.slf4j;
+    requires static org.jspecify;
+
+    exports io.zookit.persistence;
+}

@@ -1,0 +1,311 @@
+package io.zookit.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.model.Zxid;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.ValueStore;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.Outcome;
+import io.zookit.tree.TreeOptions;
+import io.zookit.tree.Znode;
+import io.zookit.wire.BlockContent;
+import io.zookit.wire.BlockEncoder;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.LeafRecord;
+import io.zookit.wire.Leaves;
+import io.zookit.wire.TxnCodec;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When an older snapshot may take the place of the newest one: never for less than was acknowledged. */
+class RecoveryTest {
+    private static final long OLDER = Zxid.of(4, 7);
+    /** As one has it that came from the leader of a new epoch: it stands for the whole epoch before. */
+    private static final long EPOCH_BEGINS = Zxid.of(5, 0);
+
+    private static final StorageException DAMAGED = new CorruptStorageException("a bit has changed");
+    private static final StorageException UNREADABLE =
+            new StorageException("the disk does not give it", new IOException("Input/output error"));
+
+    private final NavigableSet<Long> log = new TreeSet<>();
+    /** How many the older snapshot has beside those of every tree. */
+    private int znodes;
+
+    /** The content of the newest snapshot, if reading it does not fail. */
+    private Consumer<SnapshotSink> newestContent = sink -> {};
+
+    private List<Long> stored = List.of(EPOCH_BEGINS, OLDER);
+
+    /**
+     * Starts with both snapshots and a log.
+     *
+     * @param newest what happens when the newest snapshot is read
+     * @return how far the state goes
+     */
+    private long recovered(StorageException newest, long... logged) {
+        log.clear();
+        for (long zxid : logged) {
+            log.add(zxid);
+        }
+        return recover(storage(newest)).lastZxid();
+    }
+
+    @Test
+    void corruptSnapshotFallsBackToTheOlderSnapshotAndLog() {
+        assertEquals(Zxid.of(5, 1), recovered(DAMAGED, Zxid.of(4, 8), Zxid.of(4, 9), Zxid.of(5, 1)));
+    }
+
+    @Test
+    void logStartingAfterACorruptSnapshotCannotReplaceIt() {
+        StorageException refusal = assertThrows(StorageException.class, () -> recovered(DAMAGED, Zxid.of(5, 1)));
+        assertTrue(
+                String.valueOf(refusal.getMessage()).contains("the transactions in between are missing"),
+                refusal::getMessage);
+    }
+
+    @Test
+    void unreadableSnapshotWithPossibleDataLossFailsStartupWithItsCause() {
+        assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recovered(UNREADABLE, Zxid.of(5, 1))));
+        assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recovered(UNREADABLE, Zxid.of(4, 8))));
+    }
+
+    @Test
+    void aLargeStateIsWholeThoughTheStorageUsesItsBufferAgain() {
+        znodes = RecoveryApplier.CHANGES_AT_ONCE + 20_000;
+        LongStream.rangeClosed(1, znodes).forEach(counter -> log.add(OLDER + counter));
+
+        DataTree tree = recover(storage(DAMAGED)).tree();
+
+        assertEquals(OLDER + znodes, tree.lastZxid());
+        for (int number = 0; number < znodes; number++) {
+            Znode node = tree.find("/" + number);
+            assertEquals(number, ByteBuffer.wrap(node.content()).getInt(node.dataOffset()));
+        }
+    }
+
+    /** Writes a tree with one leaf, and a wrong digest of the tree or of the leaf. */
+    private static void writeWrongDigest(SnapshotSink sink, boolean ofLeaf) {
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        byte[] record = new byte[LeafRecord.HEADER_BYTES + 1];
+        LeafRecord.write(record, 0, "/a", 1, null, stat);
+        LeafRecord.setDigest(record, 0, ofLeaf ? 1 : 0);
+        BlockEncoder blocks = new BlockEncoder(1, sink::block);
+        blocks.node("/", null, Acl.OPEN_UNSAFE, stat);
+        blocks.leaves(new Leaves("", Acl.OPEN_UNSAFE, record, 1));
+        blocks.flush();
+        sink.end(ofLeaf ? null : 1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void snapshotWithAWrongDigestIsUsedOnlyIfNothingCanReplaceIt(boolean ofLeaf) {
+        newestContent = sink -> writeWrongDigest(sink, ofLeaf);
+        log.add(Zxid.of(5, 1));
+        Recovery.Recovered<Sessions> used = recover(storage(null));
+        assertEquals(EPOCH_BEGINS, used.snapshotZxid());
+        assertEquals(EPOCH_BEGINS, used.mismatchZxid());
+        assertNotNull(used.tree().find("/a"));
+
+        log.add(OLDER + 1);
+        Recovery.Recovered<Sessions> replaced = recover(storage(null));
+        assertEquals(OLDER, replaced.snapshotZxid());
+        assertEquals(0, replaced.mismatchZxid());
+    }
+
+    enum Transfer {
+        COMPLETE,
+        ABANDONED,
+        WRONG_DIGEST,
+        DUPLICATE_ZNODE,
+        RECORDS,
+        OTHER_ZXID
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyACompletePreloadReplacesReadingTheSnapshot(Transfer transfer) {
+        stored = List.of();
+        List<Thread> threads = new CopyOnWriteArrayList<>();
+        SnapshotPreloader preloader = new SnapshotPreloader(storage(DAMAGED), new TreeOptions(true, true), task -> {
+            Thread thread = new Thread(task);
+            threads.add(thread);
+            return thread;
+        });
+        int count = 2 * RecoveryApplier.CHANGES_AT_ONCE;
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        try (SnapshotWriter writer = preloader
+                .begin(transfer == Transfer.OTHER_ZXID ? OLDER - 1 : OLDER)
+                .orElseThrow()) {
+            writer.session(9, 4_000);
+            BlockEncoder blocks = new BlockEncoder(1, writer::block);
+            BlockContent content = transfer == Transfer.RECORDS ? writer::node : blocks;
+            content.node("/", null, Acl.OPEN_UNSAFE, stat);
+            for (int i = 0; i < count; i++) {
+                content.node(
+                        "/" + (transfer == Transfer.DUPLICATE_ZNODE ? i % 60_000 : i), null, Acl.OPEN_UNSAFE, stat);
+            }
+            blocks.flush();
+            if (transfer != Transfer.ABANDONED) {
+                writer.end(transfer == Transfer.WRONG_DIGEST ? 1L : null);
+            }
+        }
+        threads.forEach(thread -> assertDoesNotThrow(() -> thread.join()));
+        stored = List.of(OLDER);
+
+        Recovery.Recovered<Sessions> first = recover(storage(DAMAGED), preloader);
+        Recovery.Recovered<Sessions> second = recover(storage(DAMAGED), preloader);
+
+        boolean isUsed = transfer == Transfer.COMPLETE;
+        assertEquals(isUsed ? count : 1, first.tree().find("/").childCount());
+        assertEquals(1, second.tree().find("/").childCount());
+        assertEquals(isUsed ? 1 : 0, first.sessions().size());
+        assertEquals(OLDER, first.lastZxid());
+    }
+
+    @Test
+    void aMemberWithDataDoesNotPreload() {
+        SnapshotPreloader preloader = new SnapshotPreloader(storage(DAMAGED), new TreeOptions(true, true), Thread::new);
+        assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
+        stored = List.of();
+        log.add(1L);
+        assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
+    }
+
+    private static Recovery.Recovered<Sessions> recover(Storage storage) {
+        return recover(storage, new SnapshotPreloader(storage, new TreeOptions(true, true), Thread::new));
+    }
+
+    private static Recovery.Recovered<Sessions> recover(Storage storage, SnapshotPreloader preloader) {
+        return new Recovery<>(
+                        storage,
+                        new TreeOptions(true, true),
+                        ServerClock.system(),
+                        new RecoveryProgress(),
+                        Thread::new,
+                        tree -> new Sessions(new ArrayList<>()))
+                .recover(preloader);
+    }
+
+    private record Sessions(List<Long> ids) implements RecoveredSessions {
+        @Override
+        public void add(long id, int timeoutMillis) {
+            ids.add(id);
+        }
+
+        @Override
+        public void replayed(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {}
+
+        @Override
+        public int size() {
+            return ids.size();
+        }
+    }
+
+    private static <T> T of(Class<T> type, InvocationHandler answers) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+    }
+
+    private Storage storage(StorageException newest) {
+        SnapshotStore snapshots = of(SnapshotStore.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("zxids")) {
+                return stored;
+            }
+            if (arguments[0].equals(EPOCH_BEGINS)) {
+                if (newest != null) {
+                    throw newest;
+                }
+                newestContent.accept((SnapshotSink) arguments[1]);
+                return null;
+            }
+            writeTo((SnapshotSink) arguments[1]);
+            return null;
+        });
+        TransactionLog transactions = of(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "firstZxid" -> log.isEmpty() ? 0 : log.first();
+            case "precedingZxid" -> 0L;
+            case "lastZxid" -> log.isEmpty() ? 0 : log.last();
+            default -> new Reader(log.tailSet((Long) arguments[0], false));
+        });
+        return of(Storage.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "log" -> transactions;
+            case "snapshots" -> snapshots;
+            case "values" -> of(ValueStore.class, (values, get, name) -> null);
+            default -> "here";
+        });
+    }
+
+    private void writeTo(SnapshotSink sink) {
+        PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
+        for (String path : List.of("/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota")) {
+            sink.node(path, ByteBuffer.allocate(0), Acl.OPEN_UNSAFE, stat);
+        }
+        ByteBuffer data = ByteBuffer.allocate(Integer.BYTES);
+        for (int number = 0; number < znodes; number++) {
+            sink.node("/" + number, data.putInt(0, number), Acl.OPEN_UNSAFE, stat);
+        }
+        sink.end(null);
+    }
+
+    /** A transaction for each zxid, which changes nothing. */
+    private static final class Reader implements LogReader {
+        private final NavigableSet<Long> left;
+        private long zxid;
+
+        Reader(NavigableSet<Long> left) {
+            this.left = new TreeSet<>(left);
+        }
+
+        @Override
+        public boolean next() {
+            Long first = left.pollFirst();
+            zxid = first == null ? zxid : first;
+            return first != null;
+        }
+
+        @Override
+        public long zxid() {
+            return zxid;
+        }
+
+        @Override
+        public ByteBuffer record() {
+            JuteWriter writer = new JuteWriter(64);
+            TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), new Txn.Rejected(-1), null);
+            return ByteBuffer.wrap(writer.toByteArray());
+        }
+
+        @Override
+        public void close() {}
+    }
+}

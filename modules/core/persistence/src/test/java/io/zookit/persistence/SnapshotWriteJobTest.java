@@ -1,0 +1,154 @@
+package io.zookit.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** What counts as a snapshot that has failed, and what does not. */
+class SnapshotWriteJobTest {
+    private static final long ZXID = 5;
+
+    private final List<String> calls = new ArrayList<>();
+    private final PersistenceMetrics metrics = new PersistenceMetrics() {
+        @Override
+        public void snapshotWritten(long zxid, long tookMillis) {
+            calls.add("written " + zxid);
+        }
+
+        @Override
+        public void snapshotFailed() {
+            calls.add("failed");
+        }
+
+        @Override
+        public void historyStart(long millis) {}
+    };
+    private boolean logged = true;
+
+    /** Answers the named calls, and does nothing for all others. */
+    private <T> T of(Class<T> type, Map<String, Supplier<Object>> answers) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return answers.getOrDefault(method.getName(), () -> null).get();
+                }));
+    }
+
+    private static Object fail() {
+        throw new StorageException("the disk refuses", new IOException("Input/output error"));
+    }
+
+    private SnapshotWriteJob writing(Map<String, Supplier<Object>> snapshots) {
+        SnapshotStore store = of(SnapshotStore.class, snapshots);
+        Storage storage = of(
+                Storage.class,
+                Map.of(
+                        "inventory",
+                        Optional::empty,
+                        "snapshots",
+                        () -> store,
+                        "log",
+                        () -> of(TransactionLog.class, Map.of())));
+        return new SnapshotWriteJob(
+                storage,
+                new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics),
+                ZXID,
+                0,
+                () -> logged,
+                List.of(),
+                ServerClock.system(),
+                metrics,
+                () -> {},
+                () -> calls.add("taken"));
+    }
+
+    private static void run(SnapshotWriteJob writeJob) {
+        writeJob.finish();
+        while (writeJob.work() != JobRunner.OVER) {
+            assertTrue(!writeJob.isOver());
+        }
+        assertTrue(writeJob.isOver());
+    }
+
+    @Test
+    void aPurgeThatFailsIsNoFailureOfTheSnapshotBeforeIt() {
+        run(writing(Map.of(
+                "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
+                "zxids", () -> List.of(ZXID),
+                "retain", SnapshotWriteJobTest::fail)));
+        assertTrue(calls.indexOf("taken") < calls.indexOf("retain") && calls.contains("taken"), calls::toString);
+        assertEquals(0, Collections.frequency(calls, "failed"));
+        assertTrue(calls.contains("written " + ZXID));
+    }
+
+    @Test
+    void aSnapshotIsCompletedOnlyWhenTheLogHasReachedIt() {
+        logged = false;
+        SnapshotWriteJob job = writing(Map.of(
+                "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)), "zxids", List::of));
+        job.finish();
+        assertTrue(job.work() > 0);
+        assertFalse(calls.contains("end"));
+        logged = true;
+        run(job);
+        assertTrue(calls.contains("end"));
+    }
+
+    private boolean purgesLogWith(List<Long> snapshots) {
+        calls.clear();
+        run(writing(Map.of(
+                "write",
+                () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
+                "zxids",
+                () -> snapshots,
+                "retain",
+                () -> 3L)));
+        assertTrue(calls.contains("retain"), calls::toString);
+        return calls.contains("purgeBefore");
+    }
+
+    /** The log brings back what a snapshot had that is damaged by the next start. */
+    @Test
+    void logIsPurgedOnceTheRetainCountIsReached() {
+        assertFalse(purgesLogWith(List.of(ZXID)));
+        assertFalse(purgesLogWith(List.of(ZXID, 4L)));
+        assertTrue(purgesLogWith(List.of(ZXID, 4L, 3L)));
+        assertTrue(purgesLogWith(List.of(ZXID, 4L, 3L, 2L)));
+    }
+
+    /** It is the owner of the state that begins a snapshot. */
+    @Test
+    void aSnapshotWithoutAThreadIsAFailureAndNoMore() {
+        SnapshotWriteJob writeJob = writing(Map.of());
+        writeJob.start(of(JobRunner.class, Map.of("begin", () -> {
+            throw new OutOfMemoryError("unable to create native thread, as a test wants it");
+        })));
+        assertTrue(writeJob.isOver());
+        writeJob.abort();
+        writeJob.join();
+        assertEquals(1, Collections.frequency(calls, "failed"));
+    }
+
+    @Test
+    void aSnapshotThatCannotBeWrittenIsAFailure() {
+        run(writing(Map.of("write", SnapshotWriteJobTest::fail)));
+        assertEquals(1, Collections.frequency(calls, "failed"));
+        assertTrue(!calls.contains("taken"), calls::toString);
+    }
+}

@@ -1,0 +1,5 @@
+/** Unix domain sockets through which the tools on the same machine reach a running server. */
+@NullMarked
+package io.zookit.server.local;
+
+import org.jspecify.annotations.NullMarked;

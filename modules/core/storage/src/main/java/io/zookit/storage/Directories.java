@@ -1,0 +1,34 @@
+package io.zookit.storage;
+
+import io.zookit.spi.storage.DirectorySync;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** Makes changes of directories durable. */
+public final class Directories {
+    private Directories() {}
+
+    /** Creates a directory unless it exists. */
+    public static void create(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            force(Files.createDirectories(directory).resolve(".."));
+        }
+    }
+
+    /** Durably replaces the content of a small file. After a crash, it has the old or the new content. */
+    public static void replaceFile(Path directory, String name, String content) throws IOException {
+        Path unfinished = directory.resolve(name + ".tmp");
+        Files.deleteIfExists(unfinished);
+        Files.writeString(unfinished, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        Files.move(unfinished, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        force(directory);
+    }
+
+    /** Syncs the names in a directory. If the volume cannot, the storage warns when it syncs its own. */
+    public static void force(Path directory) throws IOException {
+        DirectorySync.force(directory, unsupported -> {});
+    }
+}

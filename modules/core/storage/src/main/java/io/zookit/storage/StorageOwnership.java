@@ -1,0 +1,183 @@
+package io.zookit.storage;
+
+import io.zookit.config.Config;
+import io.zookit.spi.storage.Storage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Records which storage plugin owns a server's directories, and which entries in them belong to each plugin that has
+ * used them. The record is the file {@value #FILE} in the data directory:
+ *
+ * <pre>
+ * owner=journal
+ * paths.journal=journal/journal-log
+ * </pre>
+ *
+ * <p>The standard storages are recognized by their directory names ({@link StoredData}), because Apache ZooKeeper and
+ * earlier releases write their data without a record. A directory that only they have used needs no file. Immutable.
+ */
+public final class StorageOwnership {
+    /** The name of the record in the data directory. */
+    public static final String FILE = "storage-owner";
+
+    private static final String OWNER = "owner";
+    private static final String PATHS = "paths.";
+    private static final String SEPARATOR = "/";
+
+    private final Path file;
+    private final List<Path> directories;
+    private final Map<String, String> entries = new TreeMap<>();
+
+    private StorageOwnership(Path data, Path log) {
+        file = data.resolve(FILE);
+        directories = data.equals(log) ? List.of(data) : List.of(data, log);
+    }
+
+    /** Reads the record of a server's directories, which need not exist. */
+    public static StorageOwnership read(Path data, Path log) throws IOException {
+        StorageOwnership ownership = new StorageOwnership(data, log);
+        if (Files.exists(ownership.file)) {
+            for (String line : new String(Files.readAllBytes(ownership.file), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
+                String[] entry = line.split("=", 2);
+                if (entry.length == 2) {
+                    ownership.entries.put(entry[0].strip(), entry[1].strip());
+                }
+            }
+            if (ownership.entries.getOrDefault(OWNER, "").isEmpty()) {
+                throw new IOException(ownership.file
+                        + " names no owner. Add the line owner=STORAGE for the storage with the current data");
+            }
+        }
+        return ownership;
+    }
+
+    /** Returns whether a storage is recognized without a record, or stores nothing. */
+    public static boolean isStandard(String storage) {
+        return storage.equals("mapdb") || storage.equals("files") || isVolatile(storage);
+    }
+
+    private static boolean isVolatile(String storage) {
+        return storage.equals("memory") || storage.endsWith("+memory");
+    }
+
+    /** Durably records the selected storage as the owner. Call this while the storage is open. */
+    public static void claim(Config config, Storage storage) throws IOException {
+        StorageOwnership before = read(config.dataDir(), config.dataLogDir());
+        String name = before.formatOf(StorageSelection.name(config), storage);
+        if (isVolatile(name) || (isStandard(name) && !before.exists())) {
+            return;
+        }
+        Map<String, String> entries = new TreeMap<>(before.entries);
+        entries.put(OWNER, name);
+        if (!isStandard(name)) {
+            entries.put(PATHS + name, String.join(SEPARATOR, before.topLevelNames(storage.paths())));
+        }
+        if (!entries.equals(before.entries)) {
+            StringBuilder text = new StringBuilder();
+            entries.forEach((key, value) -> text.append(key + "=" + value + "\n"));
+            Directories.replaceFile(config.dataDir(), FILE, text.toString());
+        }
+    }
+
+    /** Returns the standard storage whose directory a plugin uses by delegating to it, or else the plugin's own name. */
+    private String formatOf(String name, Storage storage) throws IOException {
+        if (!isStandard(name) && storage.paths().isEmpty()) {
+            String location = String.valueOf(storage.location());
+            for (String standard : List.of("mapdb", "files")) {
+                for (Path path : paths(standard)) {
+                    if (location.contains(path.toString())
+                            || location.contains(path.toRealPath().toString())) {
+                        return standard;
+                    }
+                }
+            }
+        }
+        return name;
+    }
+
+    private Set<String> topLevelNames(List<Path> paths) {
+        Set<String> names = new TreeSet<>();
+        for (Path path : paths) {
+            for (Path directory : directories) {
+                if (absolute(directory).equals(absolute(path).getParent())) {
+                    names.add(String.valueOf(absolute(path).getFileName()));
+                }
+            }
+        }
+        return names;
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    boolean exists() {
+        return !entries.isEmpty();
+    }
+
+    /** Returns the owner, unless it is a standard storage, or all paths that it has declared are gone. */
+    public Optional<String> owner() throws IOException {
+        String owner = entries.get(OWNER);
+        return owner == null
+                        || isStandard(owner)
+                        || (!declared(owner).isEmpty() && paths(owner).isEmpty())
+                ? Optional.empty()
+                : Optional.of(owner);
+    }
+
+    /** Returns the storages that have used the directories, except for the standard ones. */
+    public List<String> storages() {
+        return entries.keySet().stream()
+                .filter(key -> key.startsWith(PATHS))
+                .map(key -> key.substring(PATHS.length()))
+                .toList();
+    }
+
+    /** Returns the existing files and directories of a storage, as {@link Storage#paths} specifies them. */
+    public List<Path> paths(String storage) throws IOException {
+        List<Path> paths = new ArrayList<>();
+        for (Path directory : directories) {
+            try (Stream<Path> all = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+                all.filter(path -> belongsTo(storage, path)
+                                && directories.stream()
+                                        .noneMatch(root -> absolute(root).startsWith(absolute(path))))
+                        .sorted()
+                        .forEach(paths::add);
+            }
+        }
+        return paths;
+    }
+
+    private boolean belongsTo(String storage, Path path) {
+        String name = String.valueOf(path.getFileName());
+        if (!declared(storage).isEmpty()) {
+            return declared(storage).contains(name);
+        }
+        String named = new StoredData(path, 0).storage();
+        if (isStandard(storage) || isStandard(named)) {
+            return named.equals(storage) && Files.isDirectory(path);
+        }
+        // Tools append ".until-" to what they set aside.
+        return (name.equals(storage) || name.startsWith(storage + "-") || name.startsWith(storage + "."))
+                && !name.contains(".until-")
+                && storages().stream().noneMatch(other -> declared(other).contains(name));
+    }
+
+    private List<String> declared(String storage) {
+        String names = entries.getOrDefault(PATHS + storage, "");
+        return names.isEmpty() ? List.of() : List.of(names.split(SEPARATOR, -1));
+    }
+}

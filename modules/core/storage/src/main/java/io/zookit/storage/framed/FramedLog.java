@@ -1,0 +1,232 @@
+package io.zookit.storage.framed;
+
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+
+/** A transaction log in {@link LogSegment}s, with one frame for each sync. Thread-safe. */
+final class FramedLog implements TransactionLog {
+    /** Bounds the bytes that a reader skips before its first record, and that startup verifies. */
+    private static final long SEGMENT_BYTES_MAX = 8 << 20;
+
+    /** A batch of this size is written before its sync, so that neither it nor a frame grows without limit. */
+    private static final int BATCH_BYTES_MAX = 1 << 20;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final Blobs blobs;
+    private final LogIndex index = new LogIndex();
+
+    private ByteBuffer batch = ByteBuffer.allocate(BUFFER_BYTES);
+    private long appendedZxid;
+    private long writtenZxid;
+    private long segmentBytes;
+    private boolean isSealed;
+    private boolean rolled;
+    private boolean failed;
+
+    /** Opens the log, and repairs what a crash has left. */
+    FramedLog(Blobs blobs, List<String> repairs) {
+        this.blobs = blobs;
+        SegmentTruncation.resume(blobs, repairs);
+        for (Matcher name : blobs.list(LogSegment.PREFIX, LogSegment.NAME)) {
+            LogSegment segment = LogSegment.of(name);
+            if (index.all().put(segment.firstZxid(), segment) != null) {
+                throw blobs.corrupt(segment.name(), 0, "another segment begins with the same zxid");
+            }
+        }
+        LogEnd end = LogEnd.recover(blobs, index.all(), repairs);
+        appendedZxid = end.zxid();
+        writtenZxid = end.zxid();
+        segmentBytes = end.offset();
+        isSealed = end.isSealed();
+        index.lastZxid(end.zxid());
+    }
+
+    LogIndex index() {
+        return index;
+    }
+
+    @Override
+    public long firstZxid() {
+        return index.first().map(LogSegment::firstZxid).orElse(0L);
+    }
+
+    @Override
+    public long precedingZxid() {
+        return index.first().map(LogSegment::previousZxid).orElse(0L);
+    }
+
+    @Override
+    public long lastZxid() {
+        return index.lastZxid();
+    }
+
+    @Override
+    public long unbrokenFrom() {
+        return index.unbrokenFrom();
+    }
+
+    @Override
+    public LogReader read(long afterZxid) {
+        return new FramedLogReader(blobs, index, afterZxid);
+    }
+
+    @Override
+    public void append(long zxid, byte[] record) {
+        append(zxid, record, 0, record.length);
+    }
+
+    @Override
+    public synchronized void append(long zxid, byte[] bytes, int offset, int length) {
+        if (zxid <= appendedZxid) {
+            throw new IllegalArgumentException(
+                    Zxid.text(zxid) + " cannot follow " + Zxid.text(appendedZxid) + " in the log");
+        }
+        if (zxid != appendedZxid + 1 || batch.position() >= BATCH_BYTES_MAX) {
+            write(this::writeBatch);
+        }
+        int needed = LogSegment.RECORD_HEADER_BYTES + length;
+        if (batch.remaining() < needed) {
+            batch = ByteBuffer.allocate(2 * batch.position() + needed).put(batch.flip());
+        }
+        batch.putLong(zxid).putInt(length).put(bytes, offset, length);
+        appendedZxid = zxid;
+    }
+
+    @Override
+    public synchronized void sync() {
+        write(this::writeBatch);
+        index.lastZxid(writtenZxid);
+    }
+
+    private void writeBatch() {
+        if (batch.position() == 0) {
+            return;
+        }
+        long first = batch.getLong(0);
+        if (writtenZxid == 0 || rolled || segmentBytes >= SEGMENT_BYTES_MAX || first != writtenZxid + 1) {
+            index.all().put(first, new LogSegment(first, writtenZxid));
+            segmentBytes = 0;
+            rolled = false;
+        }
+        writeFrame(batch.flip());
+        writtenZxid = appendedZxid;
+        batch = batch.capacity() > BATCH_BYTES_MAX ? ByteBuffer.allocate(BUFFER_BYTES) : batch.clear();
+    }
+
+    private void writeFrame(ByteBuffer payload) {
+        String name = index.all().lastEntry().getValue().name();
+        segmentBytes = blobs.append(name, segmentBytes, payload);
+        blobs.sync(name);
+        isSealed = !payload.hasRemaining();
+    }
+
+    /** Marks a clean shutdown, after which corruption of the last batch cannot be mistaken for an incomplete write. */
+    synchronized void seal() {
+        if (!failed && !isSealed && writtenZxid != 0) {
+            write(() -> writeFrame(ByteBuffer.allocate(0)));
+        }
+    }
+
+    @Override
+    public synchronized void roll() {
+        rolled = true;
+    }
+
+    @Override
+    public synchronized void truncateAfter(long zxid) {
+        if (appendedZxid != index.lastZxid()) {
+            throw new IllegalStateException("the log has records that are not synced");
+        }
+        index.exclusively(() -> truncate(zxid));
+    }
+
+    private void truncate(long zxid) {
+        if (zxid == 0) {
+            write(() -> removeSegmentsAfter(0));
+        } else if (zxid != writtenZxid) {
+            Map.Entry<Long, LogSegment> kept = index.all().floorEntry(zxid);
+            if (kept == null) {
+                throw noRecord(zxid);
+            }
+            SegmentCursor cursor = find(kept.getValue(), zxid);
+            write(() -> {
+                removeSegmentsAfter(zxid);
+                segmentBytes = SegmentTruncation.after(blobs, kept.getValue(), cursor);
+                isSealed = false;
+                index.removing();
+            });
+        }
+    }
+
+    private SegmentCursor find(LogSegment segment, long zxid) {
+        SegmentCursor cursor = new SegmentCursor(blobs, segment, 0);
+        while (cursor.zxid() != zxid) {
+            if (!cursor.next()) {
+                throw noRecord(zxid);
+            }
+        }
+        return cursor;
+    }
+
+    private StorageException noRecord(long zxid) {
+        return new StorageException(
+                "cannot truncate the log in " + blobs.calls().location() + " after " + Zxid.text(zxid)
+                        + ": it has no such record",
+                null);
+    }
+
+    /** Deletes the newest segment first, so that a crash leaves no gap. */
+    private void removeSegmentsAfter(long zxid) {
+        index.lastZxid(zxid);
+        index.removing();
+        appendedZxid = zxid;
+        writtenZxid = zxid;
+        for (LogSegment segment :
+                index.all().tailMap(zxid, false).descendingMap().values()) {
+            index.remove(segment);
+            blobs.delete(segment.name());
+        }
+    }
+
+    /** Keeps the newest segment, which records where the log ends. Does not delay appends. */
+    @Override
+    public void purgeBefore(long zxid) {
+        index.exclusively(() -> purge(zxid));
+    }
+
+    private void purge(long zxid) {
+        Long needed = index.visible().floorKey(zxid);
+        if (needed == null) {
+            return;
+        }
+        for (LogSegment segment : index.all().headMap(needed, false).values()) {
+            index.remove(segment);
+            try {
+                blobs.delete(segment.name());
+            } catch (StorageException failure) {
+                // Otherwise the next purge would delete later segments, and leave a gap.
+                index.all().put(segment.firstZxid(), segment);
+                throw failure;
+            }
+        }
+    }
+
+    /** After a failure the content of the newest segment is unknown, so every later write is refused. */
+    private void write(Runnable work) {
+        if (failed) {
+            throw new StorageException(
+                    "an earlier write to the log in " + blobs.calls().location() + " has failed; restart the server",
+                    null);
+        }
+        failed = true;
+        work.run();
+        failed = false;
+    }
+}

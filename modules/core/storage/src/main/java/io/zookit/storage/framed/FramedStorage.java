@@ -1,0 +1,136 @@
+package io.zookit.storage.framed;
+
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
+import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.ValueStore;
+import io.zookit.storage.guard.CallGuard;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A complete storage on top of a {@link ByteStorage}. It accesses no file itself. Thread-safe. */
+public final class FramedStorage implements Storage {
+    private static final Logger LOG = LoggerFactory.getLogger(FramedStorage.class);
+
+    private final ByteStorage plugin;
+    private final CallGuard guard;
+    private final Path data;
+    private final Path logDirectory;
+    private final ServerClock clock;
+    private final List<String> repairs = new CopyOnWriteArrayList<>();
+    private boolean needsClosing;
+    private volatile @Nullable FramedArchive archive;
+    private volatile @Nullable Parts parts;
+
+    private record Parts(FramedLog log, FramedSnapshots snapshots, ValueStore values) {}
+
+    /** Creates the unopened storage. The plugin receives the two directories. */
+    public FramedStorage(ByteStorage plugin, Path data, Path logDirectory, ServerClock clock) {
+        this.plugin = plugin;
+        this.guard = new CallGuard(plugin.getClass().getClassLoader());
+        this.data = data;
+        this.logDirectory = logDirectory;
+        this.clock = clock;
+    }
+
+    @Override
+    public synchronized void open() {
+        PluginCalls inData = new PluginCalls(guard, data);
+        needsClosing = true;
+        inData.write("open the storage", () -> plugin.open(data, logDirectory));
+        ValueStore values = new ChecksummedValues(plugin, inData);
+        Blobs segments = new Blobs(inData.read("get the log", plugin::log), new PluginCalls(guard, logDirectory));
+        FramedSnapshots snapshots = new FramedSnapshots(
+                new Blobs(inData.read("get the snapshots", plugin::snapshots), inData), values, clock, repairs);
+        // A member needs its epochs and its membership even if the log turns out to be corrupt.
+        archive = new FramedArchive(segments, new LogIndex(), snapshots, values);
+        FramedLog log = new FramedLog(segments, repairs);
+        archive = new FramedArchive(segments, log.index(), snapshots, values);
+        parts = new Parts(log, snapshots, values);
+    }
+
+    private Parts parts() {
+        Parts open = parts;
+        if (open == null) {
+            throw new IllegalStateException("the storage is not open");
+        }
+        return open;
+    }
+
+    @Override
+    public List<String> repairs() {
+        return List.copyOf(repairs);
+    }
+
+    @Override
+    public String location() {
+        return data + " and " + logDirectory;
+    }
+
+    @Override
+    public List<Path> paths() {
+        return List.of(data, logDirectory);
+    }
+
+    @Override
+    public TransactionLog log() {
+        return parts().log();
+    }
+
+    @Override
+    public SnapshotStore snapshots() {
+        return parts().snapshots();
+    }
+
+    @Override
+    public ValueStore values() {
+        return parts().values();
+    }
+
+    /** Returns no archive until the storage is opened, because an engine may not tolerate a second process. */
+    @Override
+    public Optional<StorageArchive> archive() {
+        return Optional.ofNullable(archive);
+    }
+
+    @Override
+    public Optional<StorageInventory> inventory() {
+        return Optional.ofNullable(archive);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!needsClosing) {
+            return;
+        }
+        needsClosing = false;
+        Parts open = parts;
+        try {
+            if (open != null) {
+                open.log().seal();
+            }
+        } catch (StorageException failure) {
+            LOG.warn("Cannot mark the clean shutdown in the log: {}. No data is lost", failure.getMessage());
+        } finally {
+            guard.close(this::closePlugin);
+        }
+    }
+
+    private void closePlugin() {
+        try {
+            plugin.close();
+        } catch (Exception failure) {
+            throw new StorageException("cannot close the storage in " + location() + ": " + failure, failure);
+        }
+    }
+}

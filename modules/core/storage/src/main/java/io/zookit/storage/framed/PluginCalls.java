@@ -1,0 +1,44 @@
+package io.zookit.storage.framed;
+
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.storage.guard.CallGuard;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** Calls a {@link ByteStorage} through a {@link CallGuard}, and turns its failures into storage exceptions. Thread-safe. */
+record PluginCalls(CallGuard guard, Path location) {
+    /** A call without a result. */
+    interface Action {
+        void run() throws Exception;
+    }
+
+    /** @param attempt completes the message "cannot ... in (location)" */
+    <T> T read(String attempt, Callable<T> call) {
+        return call(attempt, true, call);
+    }
+
+    void write(String attempt, Action action) {
+        var unused = call(attempt, false, () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    private <T> T call(String attempt, boolean reads, Callable<T> call) {
+        ClassLoader before = guard.enter();
+        try {
+            return call.call();
+        } catch (StorageException classified) {
+            throw classified;
+        } catch (Exception failure) {
+            String message = "cannot " + attempt + " in " + location + ": " + failure;
+            throw reads && UnreadableStorageException.isDeviceError(failure)
+                    ? new UnreadableStorageException(message, failure)
+                    : new StorageException(message, failure);
+        } finally {
+            guard.leave(before);
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.zookit.tck;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.BlobStore;
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.ByteStorageProvider;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Contract test for a {@link ByteStorage}. It checks each method directly, and then runs the contracts for the log, snapshots,
+ * values and archive that the server builds on it. {@link StorageFilesContract} checks what survives a crash.
+ */
+public abstract class ByteStorageContract {
+    @RegisterExtension
+    static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(5));
+
+    private static final String NAME = "log.1.0";
+
+    /** Its name has that of the other blob as a prefix, which a range scan in a database can confuse. */
+    private static final String NEIGHBOR = "log.1.00";
+
+    @TempDir
+    Path directory = Path.of("");
+
+    /** Constructor for subclasses. */
+    protected ByteStorageContract() {}
+
+    /** Returns the provider. */
+    protected abstract ByteStorageProvider provider();
+
+    /** Returns the plugin's settings by name, without the prefix. Omitted settings have their defaults. */
+    protected Map<String, String> settings() {
+        return Map.of();
+    }
+
+    private ByteStorage newPlugin() {
+        return provider()
+                .byteStorage(new ContractContext(provider(), settings(), ServerClock.system(), directory, directory));
+    }
+
+    private Path subdirectory(String name) throws IOException {
+        return Files.createDirectories(directory.resolve(name));
+    }
+
+    private StorageFixture newFixture() throws IOException {
+        return new ByteStorageFixture(this::newPlugin, subdirectory("data"), subdirectory("log"));
+    }
+
+    private interface Check {
+        void run(BlobStore blobs) throws Exception;
+    }
+
+    /** Runs the steps on each of the two stores, and reopens the storage between them. */
+    private void withEachStore(Check... steps) throws Exception {
+        for (String store : List.of("log", "snapshots")) {
+            for (Check step : steps) {
+                ByteStorage plugin = newPlugin();
+                try {
+                    plugin.open(subdirectory(store + "-data"), subdirectory(store + "-log"));
+                    step.run(store.equals("log") ? plugin.log() : plugin.snapshots());
+                } finally {
+                    plugin.close();
+                }
+            }
+        }
+    }
+
+    private static void append(BlobStore blobs, String name, int... sizes) throws Exception {
+        for (int size : sizes) {
+            blobs.append(name, blobs.length(name), LogRecords.record(size, size));
+        }
+        blobs.sync(name);
+    }
+
+    /** Asserts the content of a blob, as read from each offset at which an append began. */
+    private static void assertContent(BlobStore blobs, String name, int... sizes) throws Exception {
+        ByteArrayOutputStream expected = new ByteArrayOutputStream();
+        List<Integer> offsets = new ArrayList<>(List.of(0));
+        for (int size : sizes) {
+            expected.write(LogRecords.record(size, size));
+            offsets.add(expected.size());
+        }
+        assertEquals(expected.size(), blobs.length(name), "the length of " + name);
+        assertEquals(
+                sizes.length > 0 ? 1 : 0,
+                blobs.names().stream().filter(name::equals).count(),
+                "names() has " + name);
+        for (int offset : offsets) {
+            ByteArrayOutputStream found = new ByteArrayOutputStream();
+            byte[] part;
+            do {
+                part = blobs.read(name, (long) offset + found.size());
+                found.write(part);
+            } while (part.length > 0 && found.size() <= expected.size());
+            assertArrayEquals(
+                    Arrays.copyOfRange(expected.toByteArray(), offset, expected.size()),
+                    found.toByteArray(),
+                    name + " from offset " + offset);
+        }
+    }
+
+    @Test
+    void aMissingBlobIsEmptyAndCanBeDeleted() throws Exception {
+        withEachStore(blobs -> {
+            assertContent(blobs, NAME);
+            blobs.delete(NAME);
+        });
+    }
+
+    @Test
+    void appendedBytesAreReadUnchanged() throws Exception {
+        int[] sizes = {1, 255, 70_000, 3_000_000, 13};
+        withEachStore(
+                blobs -> {
+                    blobs.append(NEIGHBOR, 0, LogRecords.record(9, 9));
+                    assertContent(blobs, NEIGHBOR, 9);
+                    append(blobs, NAME, sizes);
+                },
+                blobs -> assertContent(blobs, NAME, sizes));
+    }
+
+    @Test
+    void truncationAffectsOnlyTheEndOfOneBlob() throws Exception {
+        withEachStore(
+                blobs -> {
+                    append(blobs, NAME, 300, 20, 1_000, 5);
+                    append(blobs, NEIGHBOR, 400, 7);
+                    blobs.truncate(NAME, 1_325);
+                    blobs.truncate(NAME, 320);
+                    assertContent(blobs, NAME, 300, 20);
+                    append(blobs, NAME, 8);
+                },
+                blobs -> {
+                    assertContent(blobs, NAME, 300, 20, 8);
+                    assertContent(blobs, NEIGHBOR, 400, 7);
+                });
+    }
+
+    @Test
+    void theNameOfADeletedBlobCanBeUsedAgain() throws Exception {
+        withEachStore(
+                blobs -> {
+                    append(blobs, NAME, 300, 20);
+                    append(blobs, NEIGHBOR, 7);
+                    blobs.delete(NAME);
+                    assertContent(blobs, NAME);
+                    append(blobs, NAME, 5);
+                },
+                blobs -> {
+                    assertContent(blobs, NAME, 5);
+                    assertContent(blobs, NEIGHBOR, 7);
+                });
+    }
+
+    @Nested
+    final class Log extends LogStoreContract {
+        @Override
+        protected StorageFixture newStorage() throws IOException {
+            return newFixture();
+        }
+    }
+
+    @Nested
+    final class Snapshots extends SnapshotStoreContract {
+        @Override
+        protected StorageFixture newStorage() throws IOException {
+            return newFixture();
+        }
+    }
+
+    @Nested
+    final class Values extends ValueStoreContract {
+        @Override
+        protected StorageFixture newStorage() throws IOException {
+            return newFixture();
+        }
+    }
+
+    @Nested
+    final class Archive extends StorageArchiveContract {
+        @Override
+        protected StorageFixture newStorage() throws IOException {
+            return newFixture();
+        }
+
+        /** Not a test here, because the server's formats have no read-only view. */
+        @Override
+        void aViewReadsTheDurableDataAndLeavesTheStorageUsable() {}
+
+        /** Not a test here, because the server's formats have no read-only view. */
+        @Override
+        void aViewFindsCorruptionWhileTheStorageIsOpen() {}
+    }
+}

@@ -1,0 +1,145 @@
+package io.zookit.tck;
+
+import io.zookit.spi.storage.BlobStore;
+import io.zookit.spi.storage.ByteStorage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** Injects the faults of a {@link ByteStorageFixture} between the server's formats and a plugin. */
+final class FaultyByteStorage implements ByteStorage {
+    private final ByteStorage plugin;
+
+    /** The byte sequences that are read back with a changed byte. They outlive one opening of the storage. */
+    private final List<byte[]> damaged;
+
+    private volatile boolean failing;
+    private volatile @Nullable String lastLogBlob;
+
+    FaultyByteStorage(ByteStorage plugin, List<byte[]> damaged) {
+        this.plugin = plugin;
+        this.damaged = damaged;
+    }
+
+    void failWrites() {
+        failing = true;
+    }
+
+    /** Appends the beginning of a write that a power failure has interrupted. */
+    void tearLog(Random random) throws Exception {
+        String name = lastLogBlob;
+        long length = name == null ? 0 : plugin.log().length(name);
+        if (name != null && length > 0) {
+            plugin.log().append(name, length, LogRecords.record(random.nextInt(), 1 + random.nextInt(200)));
+        }
+    }
+
+    private void checkWritable() throws IOException {
+        if (failing) {
+            throw new IOException("No space left on device (simulated)");
+        }
+    }
+
+    private byte[] corrupted(byte[] stored) {
+        byte[] bytes = stored.clone();
+        for (byte[] content : damaged) {
+            // The content may span two reads, so each half is searched.
+            int half = content.length / 2;
+            for (byte[] part :
+                    List.of(Arrays.copyOf(content, half), Arrays.copyOfRange(content, half, content.length))) {
+                int at = SimulatedFile.indexOf(bytes, part);
+                if (at >= 0) {
+                    bytes[at] ^= 1;
+                }
+            }
+        }
+        return bytes;
+    }
+
+    @Override
+    public void open(Path dataDirectory, Path logDirectory) throws Exception {
+        plugin.open(dataDirectory, logDirectory);
+    }
+
+    @Override
+    public BlobStore log() {
+        return new FaultyBlobs(plugin.log(), true);
+    }
+
+    @Override
+    public BlobStore snapshots() {
+        return new FaultyBlobs(plugin.snapshots(), false);
+    }
+
+    @Override
+    public byte @Nullable [] get(String name) throws Exception {
+        byte[] value = plugin.get(name);
+        return value == null ? null : corrupted(value);
+    }
+
+    @Override
+    public void put(String name, byte[] value) throws Exception {
+        checkWritable();
+        plugin.put(name, value);
+    }
+
+    @Override
+    public void close() throws Exception {
+        plugin.close();
+    }
+
+    private final class FaultyBlobs implements BlobStore {
+        private final BlobStore blobs;
+        private final boolean isLog;
+
+        FaultyBlobs(BlobStore blobs, boolean isLog) {
+            this.blobs = blobs;
+            this.isLog = isLog;
+        }
+
+        @Override
+        public List<String> names() throws Exception {
+            return blobs.names();
+        }
+
+        @Override
+        public long length(String name) throws Exception {
+            return blobs.length(name);
+        }
+
+        @Override
+        public void append(String name, long offset, byte[] bytes) throws Exception {
+            checkWritable();
+            blobs.append(name, offset, bytes);
+            if (isLog) {
+                lastLogBlob = name;
+            }
+        }
+
+        @Override
+        public void sync(String name) throws Exception {
+            checkWritable();
+            blobs.sync(name);
+        }
+
+        @Override
+        public byte[] read(String name, long offset) throws Exception {
+            return corrupted(blobs.read(name, offset));
+        }
+
+        @Override
+        public void truncate(String name, long length) throws Exception {
+            checkWritable();
+            blobs.truncate(name, length);
+        }
+
+        @Override
+        public void delete(String name) throws Exception {
+            checkWritable();
+            blobs.delete(name);
+        }
+    }
+}

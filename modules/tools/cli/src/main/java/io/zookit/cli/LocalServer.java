@@ -1,0 +1,42 @@
+package io.zookit.cli;
+
+import io.zookit.history.HistoryQueries;
+import io.zookit.history.RemoteHistory;
+import io.zookit.server.local.StorageSocket;
+import io.zookit.wire.MemberQuery;
+import java.io.IOException;
+import java.util.Optional;
+
+/** The running server that has a storage open. It reads and purges that storage for the tool. */
+record LocalServer(DataLocation place, StorageSocket socket) {
+    /**
+     * Returns the server, if one is running and offers this.
+     *
+     * @throws ToolException if that is unknown
+     */
+    static Optional<LocalServer> of(DataLocation place) {
+        StorageSocket socket = new StorageSocket(place.config());
+        try {
+            return socket.isServed() ? Optional.of(new LocalServer(place, socket)) : Optional.empty();
+        } catch (IOException failure) {
+            throw new ToolException("Cannot reach the server through " + socket + ": " + failure.getMessage()
+                    + ". Run the command as the server's user, or with --server as the superuser.");
+        }
+    }
+
+    /** Returns the output of a query. */
+    byte[] run(MemberQuery query) {
+        try {
+            return socket.send(query);
+        } catch (IOException failure) {
+            throw new ToolException("The server that uses " + place.text() + " has not completed the request: "
+                    + EnsembleHistory.reason(failure) + ".");
+        }
+    }
+
+    HistoryQueries history() {
+        return new RemoteHistory(
+                (path, request) -> run(new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request)),
+                EnsembleHistory.PAGE_BYTES);
+    }
+}
