@@ -67,7 +67,10 @@ final class ChildPages {
      */
     Map<String, Object> page(WebSession visitor, String path, int from, int count, String at, boolean reload) {
         Key key = new Key(visitor, path);
-        Names list = reload ? read(key) : kept(key);
+        // The visitor may have lost the permission since the list was cached.
+        boolean mayUseCache =
+                !reload && visitor.znodes().stats(List.of(path)).iterator().next() != null;
+        Names list = mayUseCache ? kept(key) : read(key);
         String[] all = list.all;
         int size = Math.min(Math.max(count, 1), PAGE_MAX);
         int first = Math.min(at.isEmpty() ? Math.max(from, 0) : pageOf(all, at, size), all.length);

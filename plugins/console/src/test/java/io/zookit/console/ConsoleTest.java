@@ -111,6 +111,18 @@ class ConsoleTest {
         assertPage(200, "\"found\":[\"/own/child\"]", ann.get(API + "search", "path", "/", "text", "child"));
     }
 
+    @Test
+    void aCachedChildListIsWithheldOnceThePermissionIsRevoked() {
+        create("/a", "");
+        create("/a/child", "");
+        assertPage(200, "child", guest.get(API + "children", "path", "/a", "from", "0"));
+        assertEquals(
+                200,
+                ann.post(API + "acl", "world:anyone:a", "path", "/a", "version", "0")
+                        .status());
+        assertPage(403, "the ACL of /a", guest.get(API + "children", "path", "/a", "from", "1"));
+    }
+
     /** A port that is open to others shows them no znode before they have said who they are, whatever the ACLs allow everyone. */
     @Test
     void remoteVisitorMustLogIn() {
