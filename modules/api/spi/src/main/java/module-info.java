@@ -8,6 +8,7 @@ module io.zookit.spi {
 
     exports io.zookit.spi;
     exports io.zookit.spi.auth;
+    exports io.zookit.spi.authorization;
     exports io.zookit.spi.consensus;
     exports io.zookit.spi.management;
     exports io.zookit.spi.metrics;

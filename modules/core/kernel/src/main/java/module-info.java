@@ -11,6 +11,7 @@ module io.zookit.kernel {
 
     uses io.zookit.spi.auth.AuthSchemeProvider;
     uses io.zookit.spi.auth.IdentityGrantProvider;
+    uses io.zookit.spi.authorization.AuthorizerProvider;
     uses io.zookit.spi.consensus.ConsensusProvider;
     uses io.zookit.spi.management.ManagementProvider;
     uses io.zookit.spi.protocol.ProtocolExtensionProvider;

@@ -7,6 +7,7 @@ module io.zookit.junit {
 
     uses io.zookit.spi.auth.AuthSchemeProvider;
     uses io.zookit.spi.auth.IdentityGrantProvider;
+    uses io.zookit.spi.authorization.AuthorizerProvider;
     uses io.zookit.spi.protocol.ProtocolExtensionProvider;
     uses io.zookit.spi.consensus.ConsensusProvider;
     uses io.zookit.spi.session.SessionExpiryProvider;

@@ -1,9 +1,9 @@
 package io.zookit.spi;
 
 /**
- * Start and stop callbacks for a plugin that owns threads, files, pools or connections. Authentication plugins (schemes
- * and identity grants) implement this interface in addition to their main plugin interface. The transport, consensus
- * and storage interfaces have their own lifecycle methods, and session expiry plugins need none.
+ * Start and stop callbacks for a plugin that owns threads, files, pools or connections. Authentication schemes,
+ * identity grants and authorizers implement this interface in addition to their main plugin interface. The transport,
+ * consensus and storage interfaces have their own lifecycle methods, and session expiry plugins need none.
  *
  * <p>The callbacks are in a separate interface for two reasons: plugins without resources need not implement them, and
  * the server never mistakes a plugin's unrelated {@code start} or {@code close} method for a callback.

@@ -22,7 +22,9 @@ public enum PluginKind {
      */
     MANAGEMENT("management"),
     /** Adds operations to the client protocol. Any number can be selected, including none. Preview. */
-    PROTOCOL("protocol");
+    PROTOCOL("protocol"),
+    /** Restricts access in addition to ACLs. Any number can be selected, including none, and each can deny a request. */
+    AUTHORIZATION("authorization");
 
     private final String word;
 

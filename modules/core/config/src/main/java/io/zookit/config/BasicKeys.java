@@ -206,6 +206,11 @@ final class BasicKeys {
                     PluginDefaults.AUTH,
                     "The authentication plugins, in the order in which they are consulted."),
             file(
+                    "plugin.authorization",
+                    text("ids, separated by commas"),
+                    "",
+                    "The authorization plugins. Each can deny a request that the ACL allows."),
+            file(
                     "plugin.metrics",
                     text("ids, separated by commas"),
                     "",

@@ -23,6 +23,7 @@ public final class KeyCatalogue {
             "consensus.",
             "storage.",
             "auth.",
+            "authorization.",
             "session.",
             "shadow.",
             "metrics.",

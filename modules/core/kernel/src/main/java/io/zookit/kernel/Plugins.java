@@ -9,6 +9,7 @@ import io.zookit.kernel.diagnostics.ReadinessChecks;
 import io.zookit.kernel.diagnostics.StackAttribution;
 import io.zookit.kernel.diagnostics.TimeLimitedCalls;
 import io.zookit.kernel.isolation.ContextLoader;
+import io.zookit.kernel.isolation.IsolatedAuthorizer;
 import io.zookit.kernel.isolation.IsolatedPages;
 import io.zookit.kernel.isolation.IsolatedScheme;
 import io.zookit.kernel.loading.DiscoveredPlugin;
@@ -23,6 +24,7 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;
+import io.zookit.spi.authorization.Authorizer;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.management.ManagementPlugin;
 import io.zookit.spi.metrics.Metric;
@@ -313,6 +315,19 @@ public final class Plugins {
         return all(IdentityGrant.class);
     }
 
+    /** Returns the authorizers by id, in configuration order. */
+    public Map<String, Authorizer> authorizers() {
+        Map<String, Authorizer> byId = new LinkedHashMap<>();
+        products.forEach((plugin, product) -> {
+            if (plugin.name().kind() == PluginKind.AUTHORIZATION) {
+                byId.put(
+                        plugin.name().id(),
+                        new IsolatedAuthorizer((Authorizer) product, ContextLoader.of(plugin.provider())));
+            }
+        });
+        return byId;
+    }
+
     /** Returns a source that reuses the classes of these plugins, to {@linkplain #check check} a changed configuration. */
     public PluginSource loaded() {
         return loaded;
@@ -343,7 +358,7 @@ public final class Plugins {
     }
 
     /**
-     * Starts the authentication schemes and grants that implement {@link Lifecycle}, in configuration order.
+     * Starts the authentication schemes, grants and authorizers that implement {@link Lifecycle}, in configuration order.
      *
      * @param running receives the actions that close them
      * @throws StartException if one cannot start; the message gives the reason
@@ -352,7 +367,8 @@ public final class Plugins {
         Map<DiscoveredPlugin, Lifecycle> lives = new LinkedHashMap<>();
         products.forEach((plugin, product) -> {
             Object own = product instanceof IsolatedScheme entered ? entered.given() : product;
-            if (plugin.name().kind() == PluginKind.AUTH && own instanceof Lifecycle living) {
+            PluginKind kind = plugin.name().kind();
+            if ((kind == PluginKind.AUTH || kind == PluginKind.AUTHORIZATION) && own instanceof Lifecycle living) {
                 lives.put(plugin, living);
             }
         });

@@ -1,18 +1,28 @@
 package io.zookit.operation;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Escapes;
 import io.zookit.model.Id;
+import io.zookit.model.Permissions;
+import io.zookit.model.ZnodePath;
+import io.zookit.spi.auth.AccessMatcher;
+import io.zookit.spi.auth.AccessRequest;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the ACL checks of one request and bounds their work.
+ * Performs the access checks of one request and bounds their work. A client needs the consent of the ACL and of the
+ * authorization plugins.
  *
  * <p>Only an authentication scheme can decide whether an ACL entry matches an identity, so a check compares every entry
  * with every identity of the client. The result for a large ACL is cached for the rest of the request. A request may
  * make about a million comparisons, plus a few for each ACL entry that it checks, so a client with few identities does
- * not reach the limit. Once the limit is reached, further comparisons are treated as mismatches. Not thread-safe.
+ * not reach the limit. Once the limit is reached, further comparisons are treated as mismatches.
+ *
+ * <p>Plugins receive only valid paths; access to any other path is denied. Not thread-safe.
  */
 public final class AccessCheck {
     /**
@@ -31,12 +41,19 @@ public final class AccessCheck {
 
     private static final int ENTRY_ALLOWANCE_UNITS = 128;
     private static final long UNITS_MAX = 10_000_000;
+    private static final int LOGGED_CHARACTERS_MAX = 200;
 
     private final AccessControl access;
     private final LimitListener listener;
     private long unitsLeft = UNITS_MAX;
     private long unitsSpent;
     private boolean reported;
+    private boolean denialReported;
+    /** Whether an {@link AccessMatcher} has applied to the current evaluation, whose result thus cannot be cached. */
+    private boolean matcherApplied;
+    /** Whether the evaluations that cannot be cached have exceeded the work limit. */
+    private boolean exhausted;
+
     private @Nullable Boolean isSuper;
 
     /**
@@ -48,17 +65,122 @@ public final class AccessCheck {
     /**
      * Starts the checks of one request of one client.
      *
-     * @param listener is notified if the work exceeds the limit
+     * @param listener is notified if the work exceeds the limit, and of the first denial by an authorization plugin
      */
     public AccessCheck(AccessControl access, LimitListener listener) {
         this.access = access;
         this.listener = listener;
     }
 
-    /** Returns whether an ACL grants a permission, as {@link AccessControl#allows} does. The identities must be the same in each call. */
-    public boolean allows(List<Acl> acl, int permission, List<Id> identities) {
+    /** Returns whether a client has a permission, as {@link AccessControl#allows} does. The identities must be the same in each call. */
+    public boolean allows(String path, List<Acl> acl, int permission, List<Id> identities) {
+        return allows(path, acl, permission, List.of(), identities);
+    }
+
+    /**
+     * Checks a request that stores an ACL.
+     *
+     * @param acl the ACL that applies: that of the parent for CREATE
+     */
+    boolean allows(String path, List<Acl> acl, int permission, List<Acl> newAcl, List<Id> identities) {
+        if (!access.dependsOnRequest()) {
+            return aclAllows(acl, permission, null, identities);
+        }
+        return allowsAny(path, acl, permission, newAcl, identities, true);
+    }
+
+    /** Like {@link #allows}, for a permission whose absence only changes the response, and so is not a denial. */
+    boolean has(String path, List<Acl> acl, int permission, List<Id> identities) {
+        if (!access.dependsOnRequest()) {
+            return aclAllows(acl, permission, null, identities);
+        }
+        return allowsAny(path, acl, permission, List.of(), identities, false);
+    }
+
+    /** Checks only an ACL, for a path that is not known yet. The change itself needs the complete check. */
+    boolean aclAllows(List<Acl> acl, int permission, List<Id> identities) {
+        return aclAllows(acl, permission, null, identities);
+    }
+
+    /** Checks only the authorization plugins, which need no znode. */
+    boolean isAuthorized(@Nullable String path, int permission, List<Id> identities) {
+        return isAuthorized(path, permission, List.of(), identities);
+    }
+
+    /** Checks only the authorization plugins, for a request that stores an ACL. */
+    boolean isAuthorized(@Nullable String path, int permission, List<Acl> requestedAcl, List<Id> identities) {
+        if (!access.hasAuthorizers() || isSuper(identities)) {
+            return true;
+        }
+        List<Acl> newAcl = Objects.requireNonNullElse(complete(requestedAcl, identities), requestedAcl);
+        return path != null && allowsAny(path, Acl.OPEN_UNSAFE, permission, newAcl, identities, true);
+    }
+
+    /** Returns whether a plugin needs the path of a request. */
+    boolean needsPath() {
+        return access.dependsOnRequest();
+    }
+
+    /** Returns whether the ACL and the authorizers agree on at least one of the permissions. */
+    private boolean allowsAny(
+            String requested, List<Acl> acl, int permissions, List<Acl> newAcl, List<Id> identities, boolean reports) {
+        if (access.isUnrestricted(acl) || isSuper(identities)) {
+            return true;
+        }
+        // Reads treat the empty path as the root.
+        String path = requested.isEmpty() ? ZnodePath.ROOT : requested;
+        if (ZnodePath.problem(path) != null) {
+            return false;
+        }
+        Supplier<String> denial = null;
+        for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
+            if ((permissions & permission) == 0) {
+                continue;
+            }
+            AccessRequest request = new AccessRequest(path, permission, newAcl);
+            if (aclAllows(acl, permission, request, identities) && mayConsultAuthorizers(identities)) {
+                String plugin = access.denyingAuthorizer(identities, request);
+                if (plugin == null) {
+                    return true;
+                }
+                denial = denial == null ? () -> describeDenial(plugin, request, identities) : denial;
+            }
+        }
+        if (denial != null && reports && !denialReported) {
+            denialReported = true;
+            listener.exceeded(Limit.AUTHORIZATION, denial);
+        }
+        return false;
+    }
+
+    /** Counts a call of the authorizers, which inspect each identity, and returns whether the work is within the limit. */
+    private boolean mayConsultAuthorizers(List<Id> identities) {
+        unitsLeft += ENTRY_ALLOWANCE_UNITS;
+        return spend(identities.size());
+    }
+
+    private String describeDenial(String plugin, AccessRequest request, List<Id> identities) {
+        String permission =
+                switch (request.permission()) {
+                    case Permissions.READ -> "READ";
+                    case Permissions.WRITE -> "WRITE";
+                    case Permissions.CREATE -> "CREATE";
+                    case Permissions.DELETE -> "DELETE";
+                    default -> "ADMIN";
+                };
+        String users = String.join(",", new UserNames(access).of(identities));
+        return "Access denied by authorization plugin " + plugin + ": " + permission + " on "
+                + Escapes.mask(request.path(), LOGGED_CHARACTERS_MAX) + " for "
+                + Escapes.mask(users, LOGGED_CHARACTERS_MAX);
+    }
+
+    /** @param request the input of the schemes' {@link AccessMatcher}s, or {@code null} to leave them out */
+    private boolean aclAllows(List<Acl> acl, int permission, @Nullable AccessRequest request, List<Id> identities) {
         if (access.isOpen(acl) || isSuper(identities)) {
             return true;
+        }
+        if (exhausted) {
+            return false;
         }
         long checked = 1L << permission;
         long granted = checked << Integer.SIZE;
@@ -67,7 +189,15 @@ public final class AccessCheck {
             return (known & granted) != 0;
         }
         long spentBefore = unitsSpent;
-        boolean allowed = evaluate(acl, permission, identities);
+        long leftBefore = unitsLeft;
+        matcherApplied = false;
+        boolean allowed = evaluate(acl, permission, request, identities);
+        if (matcherApplied) {
+            // Without the cache, an allowance for each entry would let a request evaluate a large ACL without limit.
+            unitsLeft = leftBefore + ENTRY_ALLOWANCE_UNITS;
+            exhausted = !spend(unitsSpent - spentBefore);
+            return allowed && !exhausted;
+        }
         if (unitsSpent - spentBefore > ENTRY_ALLOWANCE_UNITS) {
             if (results == null) {
                 results = new IdentityHashMap<>();
@@ -84,18 +214,18 @@ public final class AccessCheck {
         return isSuper;
     }
 
-    private boolean evaluate(List<Acl> acl, int permission, List<Id> identities) {
+    private boolean evaluate(List<Acl> acl, int permission, @Nullable AccessRequest request, List<Id> identities) {
         for (Acl entry : acl) {
             unitsLeft += ENTRY_ALLOWANCE_UNITS;
             unitsSpent++;
-            if ((entry.permissions() & permission) != 0 && matches(entry.id(), identities)) {
+            if ((entry.permissions() & permission) != 0 && matches(entry.id(), request, identities)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean matches(Id expression, List<Id> identities) {
+    private boolean matches(Id expression, @Nullable AccessRequest request, List<Id> identities) {
         if (expression.equals(Id.ANYONE)) {
             return true;
         }
@@ -105,11 +235,20 @@ public final class AccessCheck {
             if (!spend(sameScheme ? MATCH_UNITS + characters / CHARACTERS_PER_UNIT : 1)) {
                 return false;
             }
-            if (sameScheme && access.matches(identity, expression)) {
+            if (sameScheme && access.matches(identity, expression) && appliesTo(request, identity, expression)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean appliesTo(@Nullable AccessRequest request, Id identity, Id expression) {
+        AccessMatcher matcher = access.matcher(expression.scheme());
+        if (matcher == null) {
+            return true;
+        }
+        matcherApplied = true;
+        return request == null || matcher.matches(identity.id(), expression.id(), request);
     }
 
     /** Validates and normalizes a requested ACL, as {@link AccessControl#complete(List, List)} does. */
@@ -123,7 +262,7 @@ public final class AccessCheck {
         return spend(EXPANSION_UNITS + identity.id().length() / MATCH_UNITS);
     }
 
-    private boolean spend(int units) {
+    private boolean spend(long units) {
         if (units <= unitsLeft) {
             unitsLeft -= units;
             unitsSpent += units;

@@ -3,9 +3,15 @@ package io.zookit.operation;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.model.ZnodePath;
+import io.zookit.spi.auth.AccessMatcher;
+import io.zookit.spi.auth.AccessRequest;
 import io.zookit.spi.auth.AuthScheme;
+import io.zookit.spi.authorization.Authorizer;
 import io.zookit.tree.AclOrder;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,35 +19,94 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates ACLs with the help of the authentication schemes. Access is denied by default: an entry whose scheme is not
- * loaded grants nothing. Immutable and thread-safe.
+ * Evaluates ACLs with the help of the authentication schemes, and consults the authorization plugins. Access is denied by
+ * default: an entry whose scheme is not loaded grants nothing. Immutable and thread-safe.
  */
 public final class AccessControl {
     private static final String AUTH_SCHEME = "auth";
 
     private final Map<String, AuthScheme> schemes;
+    private final Map<String, AccessMatcher> matchers = new HashMap<>();
+    private final Map<String, Authorizer> authorizers;
+    private final boolean hasAuthorizers;
+    private final boolean dependsOnRequest;
     private final boolean skip;
+
+    /** Creates an access checker without authorization plugins. */
+    public AccessControl(Map<String, AuthScheme> schemes, boolean skip) {
+        this(schemes, Map.of(), skip);
+    }
 
     /**
      * Creates an access checker.
      *
      * @param schemes the configured schemes by name; each denies access if its plugin fails
-     * @param skip whether all checks pass, as set by {@code skipACL}
+     * @param authorizers the authorization plugins by id; each denies access if it fails
+     * @param skip whether every ACL grants everything, as set by {@code skipACL}; the authorizers still apply
      */
-    public AccessControl(Map<String, AuthScheme> schemes, boolean skip) {
+    public AccessControl(Map<String, AuthScheme> schemes, Map<String, Authorizer> authorizers, boolean skip) {
         this.schemes = Map.copyOf(schemes);
+        schemes.forEach((name, scheme) -> scheme.accessMatcher().ifPresent(matcher -> matchers.put(name, matcher)));
+        this.authorizers = new LinkedHashMap<>(authorizers);
+        this.hasAuthorizers = !authorizers.isEmpty();
+        this.dependsOnRequest = hasAuthorizers || !matchers.isEmpty();
         this.skip = skip;
     }
 
     /**
-     * Returns whether an ACL grants a permission to a client. A request with several checks uses one {@link AccessCheck} for all of them.
+     * Returns whether the ACL and the authorizers grant a permission to a client. A request with several checks uses one
+     * {@link AccessCheck} for all of them.
      *
+     * @param path the znode that is read or changed
      * @param acl the znode's ACL; an empty list allows everything
      * @param permission one bit of {@link io.zookit.model.Permissions}, or several bits of which any one suffices
      * @param identities the client's identities
      */
-    public boolean allows(List<Acl> acl, int permission, List<Id> identities) {
-        return isOpen(acl) || singleCheck().allows(acl, permission, identities);
+    public boolean allows(String path, List<Acl> acl, int permission, List<Id> identities) {
+        return isUnrestricted(acl) || singleCheck().allows(path, acl, permission, identities);
+    }
+
+    /** Returns whether a client may read and replace all data, which bypasses the checks of single znodes. */
+    public boolean allowsFullAccess(List<Acl> rootAcl, List<Id> identities) {
+        for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
+            if (!allows(ZnodePath.ROOT, rootAcl, permission, identities)) {
+                return false;
+            }
+        }
+        return isSuper(identities)
+                || authorizers.values().stream().allMatch(authorizer -> authorizer.allowsFullAccess(identities));
+    }
+
+    /** Returns whether an authorization plugin is selected. */
+    public boolean hasAuthorizers() {
+        return hasAuthorizers;
+    }
+
+    /** Returns whether a plugin needs an {@link AccessRequest}. Otherwise the checks create none. */
+    boolean dependsOnRequest() {
+        return dependsOnRequest;
+    }
+
+    /** Returns the id of the first authorizer that denies a request, or {@code null} if all allow it. */
+    @Nullable
+    String denyingAuthorizer(List<Id> identities, AccessRequest request) {
+        for (Map.Entry<String, Authorizer> authorizer : authorizers.entrySet()) {
+            if (!authorizer.getValue().allows(identities, request)) {
+                return authorizer.getKey();
+            }
+        }
+        return null;
+    }
+
+    /** Returns the further condition for the ACL entries of a scheme, or {@code null} if it has none. */
+    @Nullable
+    AccessMatcher matcher(String scheme) {
+        return dependsOnRequest ? matchers.get(scheme) : null;
+    }
+
+    /** Returns whether everyone may do everything with a znode that has this ACL. */
+    boolean isUnrestricted(List<Acl> acl) {
+        return !hasAuthorizers && isOpen(acl);
     }
 
     /**
@@ -49,7 +114,7 @@ public final class AccessControl {
      * every client can change the ACL of the config znode, so only a superuser may.
      */
     boolean mayOperate(List<Acl> configAcl, List<Id> identities) {
-        return skip ? isSuper(identities) : allows(configAcl, Permissions.WRITE, identities);
+        return skip ? isSuper(identities) : allows(ZnodePath.CONFIG, configAcl, Permissions.WRITE, identities);
     }
 
     private AccessCheck singleCheck() {

@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
@@ -9,6 +10,7 @@ import io.zookit.tree.Outcome;
 import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,11 @@ final class CheckOperation implements WriteOperation<CheckOperation.CheckVersion
     }
 
     @Override
+    public boolean isAuthorized(CheckVersion request, AccessCheck check, List<Id> identities) {
+        return check.isAuthorized(request.path(), Permissions.READ, identities);
+    }
+
+    @Override
     public Txn prepare(CheckVersion request, PrepareContext context) {
         String path = request.path();
         if (path == null || ZnodePath.problem(path) != null) {
@@ -43,7 +50,7 @@ final class CheckOperation implements WriteOperation<CheckOperation.CheckVersion
         if (node == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }
-        if (!context.allows(node.acl(), Permissions.READ)) {
+        if (!context.allows(path, node.acl(), Permissions.READ)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         if (!Version.matches(request.version(), node.version())) {

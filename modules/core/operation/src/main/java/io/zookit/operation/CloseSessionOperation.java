@@ -1,5 +1,6 @@
 package io.zookit.operation;
 
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.tree.Outcome;
@@ -36,6 +37,11 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
     @Override
     public RequestBody decode(JuteReader body) {
         return RequestBody.EMPTY;
+    }
+
+    @Override
+    public boolean isAuthorized(RequestBody request, AccessCheck check, List<Id> identities) {
+        return true;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
@@ -96,6 +97,13 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     }
 
     @Override
+    public boolean isAuthorized(Create request, AccessCheck check, List<Id> identities) {
+        String path = request.path();
+        return check.isAuthorized(
+                path == null ? null : checkedPath(path, request, check), Permissions.CREATE, request.acl(), identities);
+    }
+
+    @Override
     public Txn prepare(Create request, PrepareContext context) {
         CreateMode mode = CreateMode.ofFlag(request.flags());
         ErrorCode modeError = modeError(mode, request.ttlMillis(), context.extendedTypes());
@@ -122,7 +130,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
         if (parent == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }
-        if (!context.allows(parent.acl(), Permissions.CREATE)) {
+        if (!context.allows(checkedPath(path, request, context.check()), parent.acl(), Permissions.CREATE, acl)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         return prepare(
@@ -155,6 +163,15 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
                 mode.isEphemeral(),
                 mode.hasTtl() ? request.ttlMillis() : 0,
                 parent.cversion() + 1);
+    }
+
+    /**
+     * Returns the path for access checks. Only the leader knows the counter of a sequential znode, so zeros stand for it.
+     * Without a suffix, the right to create {@code /a} would include {@code /a0000000001}.
+     */
+    private static String checkedPath(String path, Create request, AccessCheck check) {
+        CreateMode mode = check.needsPath() ? CreateMode.ofFlag(request.flags()) : null;
+        return mode != null && mode.isSequential() ? path + suffix(0) : path;
     }
 
     private static ErrorCode excess(Create request, CreateMode mode, String path, PrepareContext context) {

@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
@@ -9,6 +10,7 @@ import io.zookit.tree.Outcome;
 import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The delete operation, which deletes a znode that has no children. */
@@ -31,6 +33,11 @@ final class DeleteOperation implements WriteOperation<DeleteOperation.Delete> {
     }
 
     @Override
+    public boolean isAuthorized(Delete request, AccessCheck check, List<Id> identities) {
+        return check.isAuthorized(request.path(), Permissions.DELETE, identities);
+    }
+
+    @Override
     public Txn prepare(Delete request, PrepareContext context) {
         String path = request.path();
         if (path == null) {
@@ -43,7 +50,7 @@ final class DeleteOperation implements WriteOperation<DeleteOperation.Delete> {
         if (parent == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }
-        if (!context.allows(parent.acl(), Permissions.DELETE)) {
+        if (!context.allows(path, parent.acl(), Permissions.DELETE)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         PendingZnode node = context.pending().find(path);

@@ -7,7 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Performs the ACL checks for the watch events of one transaction, with one {@link AccessCheck} for each client. Not thread-safe. */
+/** Performs the access checks for the watch events of one transaction, with one {@link AccessCheck} for each client. Not thread-safe. */
 public final class EventAccess {
     private final AccessControl access;
     private final LimitListener listener;
@@ -23,16 +23,16 @@ public final class EventAccess {
         this.listener = listener;
     }
 
-    /** Returns whether an ACL grants a permission to the client with these identities. */
-    public boolean allows(List<Acl> acl, int permission, List<Id> identities) {
-        if (access.isOpen(acl)) {
+    /** Returns whether the client with these identities has a permission on a znode. */
+    public boolean allows(String path, List<Acl> acl, int permission, List<Id> identities) {
+        if (access.isUnrestricted(acl)) {
             return true;
         }
         if (checks == null) {
             checks = new IdentityHashMap<>();
         }
         return checks.computeIfAbsent(identities, unused -> new AccessCheck(access, listener))
-                .allows(acl, permission, identities);
+                .allows(path, acl, permission, identities);
     }
 
     /** Discards the cached results at the end of a transaction. */

@@ -30,9 +30,7 @@ final class ExistsOperation implements ReadOperation<PathRequest> {
             return ErrorCode.BAD_ARGUMENTS;
         }
         Znode node = context.find(path);
-        if (node != null
-                && !context.check()
-                        .allows(node.acl(), Permissions.READ, context.caller().identities())) {
+        if (node != null && !context.allows(path, node.acl(), Permissions.READ)) {
             return ErrorCode.NO_AUTH;
         }
         ErrorCode watched = context.watch(request.watch(), path, WatcherType.DATA);

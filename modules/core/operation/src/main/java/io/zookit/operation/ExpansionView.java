@@ -84,7 +84,12 @@ final class ExpansionView implements WriteView {
         return node == null
                 ? null
                 : new ExtensionZnode(
-                        node, context.check(), context.identities(), work, () -> childNames(path, node.childCount()));
+                        path,
+                        node,
+                        context.check(),
+                        context.identities(),
+                        work,
+                        () -> childNames(path, node.childCount()));
     }
 
     private List<String> childNames(String path, int count) {
@@ -151,6 +156,11 @@ final class ExpansionView implements WriteView {
                 new DeleteOperation().prepare(new DeleteOperation.Delete(path, ANY_VERSION), context),
                 path,
                 DELETE_BYTES);
+    }
+
+    @Override
+    public boolean isAuthorized(String path, int permission) {
+        return context.check().isAuthorized(path, permission, context.identities());
     }
 
     private static long length(byte @Nullable [] data) {

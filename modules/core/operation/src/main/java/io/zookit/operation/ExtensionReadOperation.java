@@ -79,10 +79,11 @@ final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperati
             Znode node = context.tree().find(path);
             return node == null
                     ? null
-                    : new ExtensionZnode(node, context.check(), context.caller().identities(), work, () -> {
-                        work.list(node.childCount(), node.childNameBytes());
-                        return node.childNames();
-                    });
+                    : new ExtensionZnode(
+                            path, node, context.check(), context.caller().identities(), work, () -> {
+                                work.list(node.childCount(), node.childNameBytes());
+                                return node.childNames();
+                            });
         }
 
         @Override

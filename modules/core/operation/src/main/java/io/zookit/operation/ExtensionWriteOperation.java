@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.spi.protocol.AppliedChange;
@@ -121,6 +122,12 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
                         write.grows(),
                         write.createsEphemeral(),
                         before - body.remaining())));
+    }
+
+    /** Returns true, because only the leader knows the changes. It checks each one. */
+    @Override
+    public boolean isAuthorized(Write request, AccessCheck check, List<Id> identities) {
+        return true;
     }
 
     @Override

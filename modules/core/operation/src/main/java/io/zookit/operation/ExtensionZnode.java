@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.Id;
+import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
 import io.zookit.spi.protocol.ZnodeView;
 import io.zookit.tree.PendingZnode;
@@ -13,7 +14,12 @@ import java.util.function.Supplier;
  * outstanding proposals.
  */
 record ExtensionZnode(
-        PendingZnode node, AccessCheck check, List<Id> identities, ExtensionWork work, Supplier<List<String>> children)
+        String path,
+        PendingZnode node,
+        AccessCheck check,
+        List<Id> identities,
+        ExtensionWork work,
+        Supplier<List<String>> children)
         implements ZnodeView {
 
     @Override
@@ -21,7 +27,10 @@ record ExtensionZnode(
         // Charge for every entry of the ACL: the result for a large ACL is cached, but the check may still visit each
         // entry.
         work.spend(0, node.acl().size());
-        return check.allows(node.acl(), permission, identities);
+        int onChildren = permission & (Permissions.CREATE | Permissions.DELETE);
+        int onItself = permission & ~onChildren;
+        return (onChildren != 0 && check.aclAllows(node.acl(), onChildren, identities))
+                || (onItself != 0 && check.allows(path, node.acl(), onItself, identities));
     }
 
     @Override

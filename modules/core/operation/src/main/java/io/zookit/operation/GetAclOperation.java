@@ -29,14 +29,14 @@ final class GetAclOperation implements ReadOperation<PathRequest> {
     public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         Znode node = context.find(path);
-        if (node == null) {
+        if (path == null || node == null) {
             return path == null ? ErrorCode.MARSHALLING_ERROR : ErrorCode.NO_NODE;
         }
         List<Id> identities = context.caller().identities();
-        if (!context.check().allows(node.acl(), Permissions.READ | Permissions.ADMIN, identities)) {
+        if (!context.check().allows(path, node.acl(), Permissions.READ | Permissions.ADMIN, identities)) {
             return ErrorCode.NO_AUTH;
         }
-        boolean mayChange = context.check().allows(node.acl(), Permissions.ADMIN, identities);
+        boolean mayChange = context.check().has(path, node.acl(), Permissions.ADMIN, identities);
         reply.writeAcls(mayChange ? node.acl() : masked(node.acl()));
         reply.writeStat(node.stat());
         return ErrorCode.OK;

@@ -92,8 +92,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         boolean take(RecentChanges.Change change) {
             scanned++;
             if (isWatched(change.path())) {
-                if (context.check()
-                        .allows(change.acl(), Permissions.READ, context.caller().identities())) {
+                if (context.allows(change.path(), change.acl(), Permissions.READ)) {
                     matches.add(change);
                     characters += change.path().length();
                 } else {

@@ -32,6 +32,8 @@ public enum Limit {
     STALE("stale_requests_dropped", "request_throttle_drop_stale"),
     /** The requirement to authenticate before sending other requests. */
     PROOF("unauthenticated_requests_rejected", "enforce.auth.schemes"),
+    /** The policies of the authorization plugins. */
+    AUTHORIZATION("authorization_denied_count", "plugin.authorization"),
     /** The conditions under which a gateway may forward a client. */
     GATEWAY_TRUST("forwarded_clients_rejected", "gateway.trusted.N"),
     /** The number of watches of one connection. */

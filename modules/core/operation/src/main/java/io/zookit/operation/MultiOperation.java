@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.tree.Outcome;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The multi operation, which applies several writes atomically under one zxid.
@@ -73,6 +75,10 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
             return operation.prepare(request, context);
         }
 
+        boolean isAuthorized(AccessCheck check, List<Id> identities) {
+            return operation.isAuthorized(request, check, identities);
+        }
+
         boolean makesEphemeral() {
             return operation.makesEphemeral(request);
         }
@@ -122,6 +128,23 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
             return new Part<>(operation, request);
         }
         return new Part<>((CreateOperation) Objects.requireNonNull(parts.get(code)), request.withoutTtl());
+    }
+
+    @Override
+    public boolean isAuthorized(Multi request, AccessCheck check, List<Id> identities) {
+        return denial(request, check, identities) == null;
+    }
+
+    /** Returns a refusal whose response reports the error for the first part that is denied. */
+    @Override
+    public @Nullable Refusal denial(Multi request, AccessCheck check, List<Id> identities) {
+        for (Part<?> part : request.parts()) {
+            if (!part.isAuthorized(check, identities)) {
+                // The first equal part is this one, because it would have been denied too.
+                return refusal(request, ErrorCode.NO_AUTH, part::equals);
+            }
+        }
+        return null;
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.List;
  * @param extendedTypes whether TTL znodes are enabled
  * @param members validates reconfiguration requests
  * @param limits the per-client limits and quota enforcement
- * @param check performs all ACL checks of this request
+ * @param check performs all access checks of this request
  */
 public record PrepareContext(
         TxnHeader header,
@@ -51,8 +51,17 @@ public record PrepareContext(
                 new AccessCheck(access, limits.listener()));
     }
 
-    /** Returns whether an ACL grants a permission to the client. */
-    boolean allows(List<Acl> acl, int permission) {
-        return check.allows(acl, permission, identities);
+    /**
+     * Returns whether the client has a permission on a znode.
+     *
+     * @param acl the ACL that applies: that of the parent for DELETE
+     */
+    boolean allows(String path, List<Acl> acl, int permission) {
+        return check.allows(path, acl, permission, identities);
+    }
+
+    /** Like {@link #allows(String, List, int)}, for a request that stores an ACL. */
+    boolean allows(String path, List<Acl> acl, int permission, List<Acl> newAcl) {
+        return check.allows(path, acl, permission, newAcl, identities);
     }
 }

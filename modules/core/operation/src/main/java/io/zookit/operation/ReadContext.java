@@ -1,5 +1,6 @@
 package io.zookit.operation;
 
+import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
@@ -8,6 +9,7 @@ import io.zookit.tree.DataTree;
 import io.zookit.tree.Znode;
 import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param access checks the client's permissions
  * @param caller the client
  * @param limits the per-client limits
- * @param check performs all ACL checks of this request
+ * @param check performs all access checks of this request
  */
 public record ReadContext(
         DataTree tree,
@@ -72,9 +74,14 @@ public record ReadContext(
      * @param node the result of {@link #find} for that path
      */
     ErrorCode mayRead(@Nullable String path, @Nullable Znode node) {
-        if (node == null) {
+        if (path == null || node == null) {
             return path == null ? ErrorCode.MARSHALLING_ERROR : ErrorCode.NO_NODE;
         }
-        return check.allows(node.acl(), Permissions.READ, caller.identities()) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+        return allows(path, node.acl(), Permissions.READ) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+    }
+
+    /** Returns whether the caller has a permission on a znode. */
+    boolean allows(String path, List<Acl> acl, int permission) {
+        return check.allows(path, acl, permission, caller.identities());
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
@@ -12,6 +13,7 @@ import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -39,6 +41,11 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
     }
 
     @Override
+    public boolean isAuthorized(Reconfig request, AccessCheck check, List<Id> identities) {
+        return check.isAuthorized(ZnodePath.CONFIG, Permissions.WRITE, identities);
+    }
+
+    @Override
     public Txn prepare(Reconfig request, PrepareContext context) {
         MembershipAnswer answer =
                 context.members().answer(request.wish(), context.header().zxid());
@@ -49,7 +56,7 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
         if (config == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }
-        if (!context.allows(config.acl(), Permissions.WRITE)) {
+        if (!context.allows(ZnodePath.CONFIG, config.acl(), Permissions.WRITE)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         String members = ((MembershipAnswer.Proposable) answer).text();

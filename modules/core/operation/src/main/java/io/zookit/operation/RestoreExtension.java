@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.RestorePaths;
@@ -17,7 +18,9 @@ import io.zookit.tree.Znode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,26 +50,40 @@ final class RestoreExtension {
                 return replaced(
                         operation,
                         new SetData(path, set.data(), ANY_VERSION),
+                        // Tools detect this path by the error for a negative version, which changes nothing.
+                        (access, identities) -> set.version() < 0
+                                || (access.isAuthorized(path, Permissions.WRITE, identities)
+                                        && access.isAuthorized(path, Permissions.ADMIN, identities)),
                         (request, context) -> raiseVersion(operation, request, set.version(), context));
             }
         } else if (part.request() instanceof Create create && part.operation() instanceof CreateOperation operation) {
             String path = below(RestorePaths.COUNTER, create.path());
             if (path != null) {
+                Create real = new Create(path, null, create.acl(), create.flags(), create.ttlMillis());
                 return replaced(
                         operation,
-                        new Create(path, null, create.acl(), create.flags(), create.ttlMillis()),
+                        real,
+                        (access, identities) -> operation.isAuthorized(real, access, identities)
+                                && access.isAuthorized(ZnodePath.parent(path), Permissions.ADMIN, identities),
                         (request, context) -> raiseCounter(operation, request, number(create.data()), context));
             }
         } else if (part.request() instanceof CheckVersion check
                 && part.operation() instanceof CheckOperation operation) {
             if (RestorePaths.EPOCH.equals(check.path())) {
-                return replaced(operation, check, RestoreExtension::raiseEpoch);
+                return replaced(
+                        operation,
+                        check,
+                        (access, identities) -> check.version() <= 0
+                                || access.isAuthorized(ZnodePath.CONFIG, Permissions.WRITE, identities)
+                                || access.isAuthorized(ZnodePath.ROOT, Permissions.ADMIN, identities),
+                        RestoreExtension::raiseEpoch);
             }
             String path = below(RestorePaths.CREATED, check.path());
             if (path != null) {
                 return replaced(
                         operation,
                         new CheckVersion(path, ANY_VERSION),
+                        (access, identities) -> access.isAuthorized(path, Permissions.READ, identities),
                         (request, context) -> checkCreation(operation, request, check.version(), context));
             }
         }
@@ -99,7 +116,7 @@ final class RestoreExtension {
             return txn;
         }
         PendingZnode node = context.pending().find(set.path());
-        if (node == null || !context.allows(node.acl(), Permissions.ADMIN)) {
+        if (node == null || !context.allows(set.path(), node.acl(), Permissions.ADMIN)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         return new Txn.SetData(set.type(), set.path(), set.data(), Math.max(set.version(), wanted));
@@ -114,7 +131,7 @@ final class RestoreExtension {
             return txn;
         }
         PendingZnode parent = context.pending().findParent(create.path());
-        if (parent == null || !context.allows(parent.acl(), Permissions.ADMIN)) {
+        if (parent == null || !context.allows(ZnodePath.parent(create.path()), parent.acl(), Permissions.ADMIN)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         return new Txn.Create(
@@ -158,21 +175,27 @@ final class RestoreExtension {
      */
     private static boolean mayRaiseEpoch(PrepareContext context) {
         PendingZnode config = context.pending().find(ZnodePath.CONFIG);
-        if (config != null && context.allows(config.acl(), Permissions.WRITE)) {
+        if (config != null && context.allows(ZnodePath.CONFIG, config.acl(), Permissions.WRITE)) {
             return true;
         }
         PendingZnode root = context.pending().find(ZnodePath.ROOT);
-        return root != null && root.childCount() == 1 && context.allows(root.acl(), Permissions.ADMIN);
+        return root != null && root.childCount() == 1 && context.allows(ZnodePath.ROOT, root.acl(), Permissions.ADMIN);
     }
 
     private static <R extends RequestBody> MultiOperation.Part<R> replaced(
-            WriteOperation<R> standard, R request, BiFunction<R, PrepareContext, Txn> preparation) {
-        return new MultiOperation.Part<>(new ReplacedWrite<>(standard, preparation), request);
+            WriteOperation<R> standard,
+            R request,
+            BiPredicate<AccessCheck, List<Id>> authorization,
+            BiFunction<R, PrepareContext, Txn> preparation) {
+        return new MultiOperation.Part<>(new ReplacedWrite<>(standard, authorization, preparation), request);
     }
 
-    /** Wraps a standard write operation and replaces only the step that prepares its transaction. */
+    /** Wraps a standard write operation and replaces only the steps that authorize it and prepare its transaction. */
     private record ReplacedWrite<R extends RequestBody>(
-            WriteOperation<R> standard, BiFunction<R, PrepareContext, Txn> preparation) implements WriteOperation<R> {
+            WriteOperation<R> standard,
+            BiPredicate<AccessCheck, List<Id>> authorization,
+            BiFunction<R, PrepareContext, Txn> preparation)
+            implements WriteOperation<R> {
         @Override
         public OpCode code() {
             return standard.code();
@@ -181,6 +204,11 @@ final class RestoreExtension {
         @Override
         public R decode(JuteReader body) {
             return standard.decode(body);
+        }
+
+        @Override
+        public boolean isAuthorized(R request, AccessCheck check, List<Id> identities) {
+            return authorization.test(check, identities);
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.zookit.operation;
 
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
@@ -33,6 +34,11 @@ final class SetAclOperation implements WriteOperation<SetAclOperation.SetAcl> {
     }
 
     @Override
+    public boolean isAuthorized(SetAcl request, AccessCheck check, List<Id> identities) {
+        return check.isAuthorized(request.path(), Permissions.ADMIN, request.acl(), identities);
+    }
+
+    @Override
     public Txn prepare(SetAcl request, PrepareContext context) {
         String path = request.path();
         if (path == null || ZnodePath.problem(path) != null) {
@@ -46,7 +52,7 @@ final class SetAclOperation implements WriteOperation<SetAclOperation.SetAcl> {
         if (node == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }
-        if (!context.allows(node.acl(), Permissions.ADMIN)) {
+        if (!context.allows(path, node.acl(), Permissions.ADMIN, acl)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         if (!Version.matches(request.aversion(), node.aversion())) {

@@ -1,6 +1,7 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
@@ -10,6 +11,7 @@ import io.zookit.tree.PendingZnode;
 import io.zookit.tree.QuotaValues;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The setData operation, which replaces the data of a znode. */
@@ -32,6 +34,11 @@ final class SetDataOperation implements WriteOperation<SetDataOperation.SetData>
     }
 
     @Override
+    public boolean isAuthorized(SetData request, AccessCheck check, List<Id> identities) {
+        return check.isAuthorized(request.path(), Permissions.WRITE, identities);
+    }
+
+    @Override
     public Txn prepare(SetData request, PrepareContext context) {
         String path = request.path();
         if (path == null || ZnodePath.problem(path) != null) {
@@ -41,7 +48,7 @@ final class SetDataOperation implements WriteOperation<SetDataOperation.SetData>
         if (node == null) {
             return Rejection.of(ErrorCode.NO_NODE);
         }
-        if (!context.allows(node.acl(), Permissions.WRITE)) {
+        if (!context.allows(path, node.acl(), Permissions.WRITE)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         byte[] data = request.data();

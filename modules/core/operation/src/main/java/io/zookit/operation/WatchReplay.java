@@ -85,7 +85,7 @@ public final class WatchReplay {
         }
         WatchConsumer<Caller> deliver = (client, type, path, ofParent) -> {
             List<Acl> acl = ofParent ? change.parentAcl() : change.acl();
-            if (access.allows(acl, Permissions.READ, client.identities())) {
+            if (access.allows(path, acl, Permissions.READ, client.identities())) {
                 client.event(type, path, change.zxid());
             } else {
                 access.denied(client, type, path, acl);
@@ -121,12 +121,7 @@ public final class WatchReplay {
         }
         Stat stat = earlier.stat();
         boolean withData = read.code() == OpCode.GET_DATA;
-        if (stat != null
-                && !context.check()
-                        .allows(
-                                earlier.acl(),
-                                Permissions.READ,
-                                context.caller().identities())) {
+        if (stat != null && !context.allows(path, earlier.acl(), Permissions.READ)) {
             return ErrorCode.NO_AUTH;
         }
         ErrorCode watched = context.watch(request.watch() && (stat != null || !withData), path, WatcherType.DATA);

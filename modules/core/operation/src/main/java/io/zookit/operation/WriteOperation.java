@@ -1,9 +1,12 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.Txn;
 import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that produces a transaction.
@@ -20,6 +23,17 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
      * @return the transaction; a {@link Txn.Rejected} if the request fails
      */
     Txn prepare(R request, PrepareContext context);
+
+    /**
+     * Returns whether the authorization plugins allow every permission that {@link #prepare} would check. It needs no
+     * znode, so that the client's own server can enforce its plugins whichever server leads.
+     */
+    boolean isAuthorized(R request, AccessCheck check, List<Id> identities);
+
+    /** Returns the refusal for a request that is not {@linkplain #isAuthorized authorized}, and otherwise {@code null}. */
+    default @Nullable Refusal denial(R request, AccessCheck check, List<Id> identities) {
+        return isAuthorized(request, check, identities) ? null : new Refusal(code(), ErrorCode.NO_AUTH);
+    }
 
     /**
      * Returns whether the request may increase the amount of data, in which case it is refused while disk space is low.

@@ -1,11 +1,13 @@
 package io.zookit.operation;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,11 @@ public final class WriteRequest<B extends RequestBody> extends Request {
             body = body(operation, JuteReader.of(raw));
         }
         return body == null ? Rejection.of(ErrorCode.MARSHALLING_ERROR) : operation.prepare(body, context);
+    }
+
+    /** Returns the result of {@link WriteOperation#denial}. A malformed request fails later. */
+    public @Nullable Refusal denial(AccessCheck check, List<Id> identities) {
+        return body == null ? null : operation.denial(body, check, identities);
     }
 
     /** Returns whether the request may increase the amount of data. */

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.spi.auth.AccessMatcher;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.transport.PeerFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -37,14 +39,14 @@ class AccessCheckTest {
     void tooManyEntriesTimesIdentitiesDenyAccess() {
         List<Id> identities = new ArrayList<>(users(30_000, 30_999));
         identities.add(new Id("name", "user29999"));
-        assertFalse(check.allows(readable(users(0, 30_000)), Permissions.READ, identities));
+        assertFalse(check.allows("/a", readable(users(0, 30_000)), Permissions.READ, identities));
         assertTrue(comparisons < 2_000_000, () -> comparisons + " comparisons");
         assertEquals(List.of(Limit.ACL_WORK), violations);
     }
 
     @Test
     void aThousandEntriesCanBeComparedWithAThousandIdentities() {
-        assertTrue(check.allows(readable(users(0, 1_000)), Permissions.READ, users(999, 1_999)));
+        assertTrue(check.allows("/a", readable(users(0, 1_000)), Permissions.READ, users(999, 1_999)));
     }
 
     @Test
@@ -52,7 +54,7 @@ class AccessCheckTest {
         List<Id> identities = users(9_999, 10_007);
         List<Acl> acl = readable(users(0, 10_000));
         for (int i = 0; i < 50; i++) {
-            assertTrue(check.allows(new ArrayList<>(acl), Permissions.READ, identities));
+            assertTrue(check.allows("/a", new ArrayList<>(acl), Permissions.READ, identities));
         }
         assertEquals(List.of(), violations);
     }
@@ -63,9 +65,9 @@ class AccessCheckTest {
         List<Acl> denying = readable(users(1_000, 2_000));
         List<Id> identities = users(999, 1_000);
         for (int part = 0; part < 1_000; part++) {
-            assertTrue(check.allows(granting, Permissions.READ, identities));
-            assertFalse(check.allows(granting, Permissions.WRITE, identities));
-            assertFalse(check.allows(denying, Permissions.READ, identities));
+            assertTrue(check.allows("/a", granting, Permissions.READ, identities));
+            assertFalse(check.allows("/a", granting, Permissions.WRITE, identities));
+            assertFalse(check.allows("/a", denying, Permissions.READ, identities));
         }
         assertEquals(2_000, comparisons);
     }
@@ -77,12 +79,61 @@ class AccessCheckTest {
         List<Id> reader = users(999, 1_000);
         List<Id> stranger = users(1_000, 1_001);
         for (int event = 0; event < 100; event++) {
-            assertTrue(events.allows(acl, Permissions.READ, reader));
-            assertFalse(events.allows(acl, Permissions.READ, stranger));
+            assertTrue(events.allows("/a", acl, Permissions.READ, reader));
+            assertFalse(events.allows("/a", acl, Permissions.READ, stranger));
         }
         events.reset();
-        assertTrue(events.allows(acl, Permissions.READ, reader));
+        assertTrue(events.allows("/a", acl, Permissions.READ, reader));
         assertEquals(3_000, comparisons);
+    }
+
+    @Test
+    void aResultThatDependsOnThePathIsNotCached() {
+        AccessCheck byPath = checkWithMatcher();
+        List<Acl> acl = readable(users(0, 1_000));
+        assertTrue(byPath.allows("/a", acl, Permissions.READ, users(999, 1_000)));
+        assertFalse(byPath.allows("/b", acl, Permissions.READ, users(999, 1_000)));
+        assertTrue(byPath.allows("/a", acl, Permissions.READ, users(999, 1_000)));
+    }
+
+    @Test
+    void uncachedEvaluationsAreBounded() {
+        AccessCheck byPath = checkWithMatcher();
+        List<Acl> acl = readable(users(0, 1_000));
+        List<Id> identities = users(999, 1_000);
+        long allowed = IntStream.range(0, 10_000)
+                .filter(part -> byPath.allows("/a", acl, Permissions.READ, identities))
+                .count();
+        assertTrue(
+                allowed >= 1_000 && comparisons < 2_000_000,
+                () -> allowed + " allowed, " + comparisons + " comparisons");
+        assertEquals(List.of(Limit.ACL_WORK), violations);
+    }
+
+    @Test
+    void theWorkOfAuthorizersIsBoundedOnlyForManyIdentities() {
+        AccessControl authorized = new AccessControl(Map.of(), Map.of("all", (identities, request) -> true), false);
+        for (int count : new int[] {128, 1_000}) {
+            AccessCheck each = new AccessCheck(authorized, (limit, message) -> violations.add(limit));
+            List<Id> identities = users(0, count);
+            assertEquals(
+                    count == 128,
+                    IntStream.range(0, 200_000)
+                            .allMatch(part -> each.allows("/a", Acl.OPEN_UNSAFE, Permissions.READ, identities)));
+        }
+        assertEquals(List.of(Limit.ACL_WORK), violations);
+    }
+
+    private AccessCheck checkWithMatcher() {
+        AuthScheme scheme = new CountingScheme() {
+            @Override
+            public Optional<AccessMatcher> accessMatcher() {
+                return Optional.of(
+                        (identity, expression, request) -> request.path().equals("/a"));
+            }
+        };
+        return new AccessCheck(
+                new AccessControl(Map.of("name", scheme), false), (limit, message) -> violations.add(limit));
     }
 
     @Test
@@ -94,7 +145,7 @@ class AccessCheckTest {
         assertEquals(List.of(Limit.ACL_WORK), violations);
     }
 
-    private final class CountingScheme implements AuthScheme {
+    private class CountingScheme implements AuthScheme {
         @Override
         public String scheme() {
             return "name";

@@ -25,23 +25,23 @@ class AccessControlTest {
     @Test
     void entryGrantsItsPermissionsToMatchingIdentities() {
         List<Acl> acl = List.of(new Acl(Permissions.READ | Permissions.WRITE, ALICE));
-        assertTrue(access.allows(acl, Permissions.READ, List.of(ALICE)));
-        assertFalse(access.allows(acl, Permissions.ADMIN, List.of(ALICE)));
-        assertFalse(access.allows(acl, Permissions.READ, List.of(BOB)));
-        assertFalse(access.allows(acl, Permissions.READ, List.of()));
+        assertTrue(access.allows("/a", acl, Permissions.READ, List.of(ALICE)));
+        assertFalse(access.allows("/a", acl, Permissions.ADMIN, List.of(ALICE)));
+        assertFalse(access.allows("/a", acl, Permissions.READ, List.of(BOB)));
+        assertFalse(access.allows("/a", acl, Permissions.READ, List.of()));
     }
 
     @Test
     void anyoneAnEmptyListAndTheSuperuserPassEveryCheck() {
-        assertTrue(access.allows(Acl.READ_UNSAFE, Permissions.READ, List.of()));
-        assertFalse(access.allows(Acl.READ_UNSAFE, Permissions.WRITE, List.of()));
-        assertTrue(access.allows(List.of(), Permissions.ADMIN, List.of()));
-        assertTrue(access.allows(List.of(new Acl(0, ALICE)), Permissions.ADMIN, List.of(SUPER)));
+        assertTrue(access.allows("/a", Acl.READ_UNSAFE, Permissions.READ, List.of()));
+        assertFalse(access.allows("/a", Acl.READ_UNSAFE, Permissions.WRITE, List.of()));
+        assertTrue(access.allows("/a", List.of(), Permissions.ADMIN, List.of()));
+        assertTrue(access.allows("/a", List.of(new Acl(0, ALICE)), Permissions.ADMIN, List.of(SUPER)));
     }
 
     @Test
     void aMissingSchemeDenies() {
-        assertFalse(access.allows(List.of(new Acl(31, new Id("gone", "x"))), 1, List.of(new Id("gone", "x"))));
+        assertFalse(access.allows("/a", List.of(new Acl(31, new Id("gone", "x"))), 1, List.of(new Id("gone", "x"))));
         assertNull(access.complete(List.of(new Acl(31, new Id("gone", "x"))), List.of()));
     }
 

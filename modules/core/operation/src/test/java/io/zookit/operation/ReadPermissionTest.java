@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
  * {@link #CASES}.
  */
 class ReadPermissionTest {
-    private static final String SECRET = "/secret";
+    static final String SECRET = "/secret";
     private static final String CHILD = SECRET + "/new";
     private static final int WRITE_ONLY = Permissions.ALL & ~Permissions.READ;
     private static final int CONTAINER = 4;
@@ -59,7 +59,7 @@ class ReadPermissionTest {
     private static final Consumer<JuteWriter> ANY_STAT =
             writer -> writer.writeStat(new Stat(-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1));
 
-    private enum Kind {
+    enum Kind {
         /** Reveals something about the znode, but only to a caller with READ. */
         NEEDS_READ,
         /** Reveals nothing about the znode to any caller. */
@@ -68,13 +68,13 @@ class ReadPermissionTest {
         NEEDS_OTHER_PERMISSION
     }
 
-    private record Case(int opcode, Kind kind, String reservedPath, Consumer<JuteWriter> body, boolean extendedForm) {
+    record Case(int opcode, Kind kind, String reservedPath, Consumer<JuteWriter> body, boolean extendedForm) {
         Case(int opcode, Kind kind, String reservedPath, Consumer<JuteWriter> body) {
             this(opcode, kind, reservedPath, body, false);
         }
     }
 
-    private static final Map<String, Case> CASES = Map.ofEntries(
+    static final Map<String, Case> CASES = Map.ofEntries(
             plain(OpCode.EXISTS, Kind.NEEDS_READ, read(SECRET)),
             plain(OpCode.GET_DATA, Kind.NEEDS_READ, read(SECRET)),
             plain(OpCode.GET_CHILDREN, Kind.NEEDS_READ, read(SECRET)),
@@ -172,13 +172,13 @@ class ReadPermissionTest {
             plain(OpCode.WHO_AM_I, Kind.REVEALS_NOTHING, fields()),
             plain(OpCode.SASL, Kind.REVEALS_NOTHING, fields("token")));
 
-    private final Operations operations = new Operations(MemberControl.NONE, InstalledExtensions.load());
+    private static final Operations OPERATIONS = new Operations(MemberControl.NONE, InstalledExtensions.load());
 
     @Test
     void everyOperationIsClassified() {
         Set<Integer> served = IntStream.concat(
                         IntStream.rangeClosed(Short.MIN_VALUE, Short.MAX_VALUE), IntStream.of(ChangesRequest.NUMBER))
-                .filter(opcode -> operations.find(opcode) != null)
+                .filter(opcode -> OPERATIONS.find(opcode) != null)
                 .boxed()
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(served, CASES.values().stream().map(Case::opcode).collect(Collectors.toCollection(TreeSet::new)));
@@ -232,18 +232,24 @@ class ReadPermissionTest {
     }
 
     /** Runs a request against a new tree, and returns everything that the caller receives. */
-    private String run(Case each, int permissions, boolean changed) {
-        DataTree tree = tree(List.of(new Acl(permissions, Id.ANYONE)), changed);
+    static String run(Case each, int permissions, boolean changed) {
+        return run(each, tree(List.of(new Acl(permissions, Id.ANYONE)), changed), new AccessControl(Map.of(), false));
+    }
+
+    static Request decode(Case each) {
         JuteWriter body = new JuteWriter(64);
         each.body().accept(body);
-        Request request = Request.decode(
+        return Request.decode(
                 Objects.requireNonNull(
-                        each.extendedForm() ? operations.findExtended(each.opcode()) : operations.find(each.opcode())),
+                        each.extendedForm() ? OPERATIONS.findExtended(each.opcode()) : OPERATIONS.find(each.opcode())),
                 1,
                 ByteBuffer.wrap(body.toByteArray()),
                 0,
                 false);
-        AccessControl access = new AccessControl(Map.of(), false);
+    }
+
+    static String run(Case each, DataTree tree, AccessControl access) {
+        Request request = decode(each);
         RequestLimits limits = new RequestLimits(0, 0, false, (limit, what) -> {});
         RecordingCaller caller = new RecordingCaller();
         JuteWriter reply = new JuteWriter(64);
@@ -269,7 +275,7 @@ class ReadPermissionTest {
         return result.name() + " " + caller.events + " " + new String(reply.toByteArray(), ISO_8859_1);
     }
 
-    private static DataTree tree(List<Acl> acl, boolean changed) {
+    static DataTree tree(List<Acl> acl, boolean changed) {
         DataTree tree = new DataTree(new TreeOptions(false, true, 0, 1 << 20));
         apply(tree, changed ? 1 : 0, new Txn.Create(OpCode.CREATE, SECRET, new byte[0], acl, false, 0, -1));
         apply(tree, 2, new Txn.Create(OpCode.CREATE, SECRET + "/common", null, acl, false, 0, -1));
@@ -281,7 +287,7 @@ class ReadPermissionTest {
         return tree;
     }
 
-    private static void apply(DataTree tree, long zxid, Txn txn) {
+    static void apply(DataTree tree, long zxid, Txn txn) {
         assertEquals(
                 ErrorCode.OK,
                 tree.apply(new TxnHeader(2, 1, zxid, 0), txn, TreeListener.NONE).error());
@@ -320,12 +326,12 @@ class ReadPermissionTest {
     }
 
     /** Returns a create request. Its data is the number that the reserved counter path expects. */
-    private static Consumer<JuteWriter> create(String path, int flags) {
+    static Consumer<JuteWriter> create(String path, int flags) {
         return fields(path, Integer.BYTES, 100, 1, Permissions.ALL, "world", "anyone", flags);
     }
 
     /** Returns a body of strings, ints and longs. A list is its size followed by its elements. */
-    private static Consumer<JuteWriter> fields(Object... values) {
+    static Consumer<JuteWriter> fields(Object... values) {
         return writer -> Arrays.stream(values).forEach(value -> {
             if (value instanceof String text) {
                 writer.writeString(text);

@@ -32,6 +32,7 @@ import io.zookit.pipeline.prepare.PrepareStage;
 import io.zookit.pipeline.prepare.RelayTickets;
 import io.zookit.pipeline.prepare.RequestRouter;
 import io.zookit.pipeline.prepare.StartConditions;
+import io.zookit.pipeline.prepare.WriteAuthorization;
 import io.zookit.pipeline.query.MemberJobs;
 import io.zookit.pipeline.query.MemberMailbox;
 import io.zookit.pipeline.query.MemberQueries;
@@ -132,7 +133,9 @@ final class ClientStages {
         RateLimits rates = new RateLimits(options.limits().rates(), state.users, new RateReport(violations));
         AdmissionControl admission = new AdmissionControl(
                 options.limits(), state.diskSpace, !role.isStandalone(), violations, rates, replies);
-        RequestRouter router = new RequestRouter(role, state.sessions, admission, state.writes, state.responses);
+        WriteAuthorization authorization = new WriteAuthorization(state.access, violations, state.audit);
+        RequestRouter router =
+                new RequestRouter(role, state.sessions, admission, authorization, state.writes, state.responses);
         retention = new ConnectionRetention(
                 server,
                 options.ensemble(),

@@ -122,6 +122,7 @@ public final class Pipeline implements AutoCloseable {
                 options,
                 parts,
                 server,
+                stages.access,
                 clients.accept,
                 stages.sessions,
                 stages.proposals,

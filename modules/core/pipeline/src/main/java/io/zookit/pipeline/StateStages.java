@@ -22,10 +22,12 @@ import io.zookit.pipeline.apply.ApplyStage;
 import io.zookit.pipeline.apply.CommitStage;
 import io.zookit.pipeline.arrival.AuthenticateStage;
 import io.zookit.pipeline.auth.AuthLog;
+import io.zookit.pipeline.auth.GuardedAuthorizer;
 import io.zookit.pipeline.auth.GuardedGrant;
 import io.zookit.pipeline.auth.GuardedScheme;
 import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.ensemble.AuthorizationSupport;
 import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.pipeline.ensemble.ExtensionSupport;
 import io.zookit.pipeline.ensemble.MemberAttributes;
@@ -75,6 +77,7 @@ import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;
+import io.zookit.spi.authorization.Authorizer;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.tree.ChildListCache;
@@ -94,6 +97,7 @@ final class StateStages {
     final StateTaskQueue tasks;
     final Map<String, AuthScheme> schemes;
     final List<IdentityGrant> grants;
+    final AccessControl access;
     final UserNames users;
     final LimitViolations violations;
     final DataLimit dataLimit;
@@ -160,7 +164,10 @@ final class StateStages {
         grants = parts.grants().stream()
                 .<IdentityGrant>map(grant -> new GuardedGrant(grant, authLog))
                 .toList();
-        AccessControl access = new AccessControl(schemes, options.skipAcl());
+        Map<String, Authorizer> authorizers = new LinkedHashMap<>();
+        parts.authorizers()
+                .forEach((id, authorizer) -> authorizers.put(id, new GuardedAuthorizer(id, authorizer, authLog)));
+        access = new AccessControl(schemes, authorizers, options.skipAcl());
         users = new UserNames(access);
         violations = new LimitViolations(clock);
         RequestLimits requestLimits = requestLimits(limits, violations);
@@ -202,7 +209,9 @@ final class StateStages {
         channel = new MemberChannel(server);
         forwarder = new RequestForwarder(server, proposals, responses, parts.sessionIds());
         attributes = new MemberAttributes(own -> server.ensemble().publishAttributes(own));
-        extensions = new ExtensionSupport(parts.extensions(), options.frameBytesMax(), role, attributes);
+        AuthorizationSupport authorization = new AuthorizationSupport(
+                authorizers.keySet(), options.description().machine().serverId(), attributes);
+        extensions = new ExtensionSupport(parts.extensions(), options.frameBytesMax(), role, attributes, authorization);
         configNode = new ConfigNodeUpdater(state, proposals, clock);
         voterBudgets = new VoterBudgets(
                 server, options.description().machine().serverId(), attributes, dataLimit, configNode::text);

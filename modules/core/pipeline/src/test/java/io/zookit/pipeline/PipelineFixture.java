@@ -43,6 +43,7 @@ import io.zookit.pipeline.prepare.ConnectHandler;
 import io.zookit.pipeline.prepare.LeaderRequestHandler;
 import io.zookit.pipeline.prepare.LearnerRequestQueue;
 import io.zookit.pipeline.prepare.RequestRouter;
+import io.zookit.pipeline.prepare.WriteAuthorization;
 import io.zookit.pipeline.prepare.WritePath;
 import io.zookit.pipeline.propose.ProposeStage;
 import io.zookit.pipeline.propose.TxnFactory;
@@ -117,6 +118,8 @@ public final class PipelineFixture {
     }
 
     /** The lines of the audit log. */
+    public final WriteAuthorization authorization;
+
     public final List<String> audited = new ArrayList<>();
 
     public PipelineFixture(SessionScope scope) {
@@ -128,6 +131,8 @@ public final class PipelineFixture {
         RequestLimits limits = new RequestLimits(0, 0, false, violations);
         DataLimit dataLimit = new DataLimit(violations);
         replies = new ReplyStage(statistics, memory, violations, false);
+        AuditedWrites audit = new AuditedWrites(AuditLog.to((failed, line) -> audited.add(line), "server"), access);
+        authorization = new WriteAuthorization(access, violations, audit);
         responses = new ResponseSequencer(
                 server,
                 access,
@@ -135,7 +140,7 @@ public final class PipelineFixture {
                 memory,
                 runQueue,
                 limits,
-                new AuditedWrites(AuditLog.to((failed, line) -> audited.add(line), "server"), access),
+                audit,
                 new UsageSamples(new UserNames(access), state::tree, state.watches(), 0));
         proposals = new OutstandingProposals(server, memory, 100, new LogGrowthCounter(0, 0), 0);
         propose = new ProposeStage(server, consensus, proposals, false, new RecordRing(0));
@@ -188,7 +193,7 @@ public final class PipelineFixture {
                 violations,
                 new RateLimits(RateRules.NONE, new UserNames(access), new RateReport(violations)),
                 replies);
-        router = new RequestRouter(role, sessions, admission, writes, responses);
+        router = new RequestRouter(role, sessions, admission, authorization, writes, responses);
     }
 
     /** With a timeout that sessions can live with. */

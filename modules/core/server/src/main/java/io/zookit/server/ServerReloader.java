@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reloads the configuration file of a running server. It validates the whole file as startup does, and then applies
- * either all changes of limits and reloadable plugins or none. Thread-safe.
+ * either all changes of limits, reloadable plugins and authorization policies, or none. Thread-safe.
  */
 final class ServerReloader implements ConfigReloader {
     private static final Logger LOG = LoggerFactory.getLogger(ServerReloader.class);
@@ -71,6 +71,8 @@ final class ServerReloader implements ConfigReloader {
         ConfigChanges changes = new ConfigChanges(before, read);
         List<String> errors = new ArrayList<>(Problem.errorsOf(problems));
         errors.addAll(changes.invalidLimits());
+        PolicyReload policies = new PolicyReload(plugins.authorizers());
+        errors.addAll(policies.errors());
         Set<String> aliases = plugins.aliases();
         List<String> unknown = changes.names(key -> Config.isUnknownKey(key, aliases));
         // A new unknown key may be a misspelled limit, which would otherwise return to its default.
@@ -88,13 +90,20 @@ final class ServerReloader implements ConfigReloader {
         Config after = before.withKeysOf(read, reloadable);
         List<String> applied = new ArrayList<>(changes.withValues(isLimit));
         applied.addAll(changes.names(plugins::isReloadable));
+        applied.addAll(policies.changed());
         Optional<LowerDataLimit> lower;
         try {
             Runnable replacePlugins = plugins.prepareReload(after);
             PipelineOptions options = PipelineSettings.of(after, machine);
             lower = pipeline.lowerDataLimit(options);
             if (!dryRun && !applied.isEmpty()) {
-                pipeline.reload(options, replacePlugins, sessionId);
+                pipeline.reload(
+                        options,
+                        () -> {
+                            replacePlugins.run();
+                            policies.apply();
+                        },
+                        sessionId);
                 running.set(after);
             }
         } catch (SettingException | ServerBusyException refused) {
@@ -104,6 +113,8 @@ final class ServerReloader implements ConfigReloader {
                 key -> unknown.contains(key) && read.entry(key).isEmpty();
         List<String> needRestart =
                 new ArrayList<>(changes.names(reloadable.or(removedUnknown).negate()));
+        applied.removeAll(policies.failed());
+        needRestart.addAll(policies.failed());
         lower.ifPresent(limit -> warnings.add(limit.description()));
         // A connected voter may be the next to reload.
         if (lower.isPresent()

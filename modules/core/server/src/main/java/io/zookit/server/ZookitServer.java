@@ -311,6 +311,7 @@ public final class ZookitServer implements AutoCloseable {
                 plugins.sessionExpiry(),
                 plugins.authSchemes(),
                 plugins.grants(),
+                plugins.authorizers(),
                 plugins.protocolExtensions(),
                 surroundings.clock(),
                 new SplittableRandom(surroundings.randomSeed()),

@@ -22,7 +22,7 @@ class KeeperEnsembleTest {
     @TempDir
     Path directory;
 
-    private static void awaitFlags(KeeperClient client, String expected) {
+    static void awaitFlags(KeeperClient client, String expected) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!client.flags().equals(expected)) {
             assertTrue(System.nanoTime() - end < 0, "the flags did not become '" + expected + "'");

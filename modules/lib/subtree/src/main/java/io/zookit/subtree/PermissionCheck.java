@@ -21,7 +21,7 @@ final class PermissionCheck {
     private record Planned(List<Acl> acl, String top) {}
 
     private final ZnodeSession session;
-    private final Write abort = new Write.Check("/zookit-dry-run-" + UUID.randomUUID(), Write.WRONG_VERSION);
+    private final String missingName = "zookit-dry-run-" + UUID.randomUUID();
     private final Map<String, Planned> planned = new HashMap<>();
 
     /** The paths that cannot get children. */
@@ -41,7 +41,9 @@ final class PermissionCheck {
             checkCreate(plan);
         } else if (plan.action == Action.DELETE) {
             plan.record(probe(
-                    List.of("delete", ZnodePath.parent(path)), new Write.Delete(path, Write.WRONG_VERSION), abort));
+                    List.of("delete", ZnodePath.parent(path)),
+                    new Write.Delete(path, Write.WRONG_VERSION),
+                    abort(path)));
         } else if (plan.action == Action.UPDATE) {
             checkUpdate(plan);
         }
@@ -57,7 +59,7 @@ final class PermissionCheck {
             plan.record(probe(
                     List.of("setData", plan.liveAcl),
                     new Write.SetData(plan.path(), null, Write.WRONG_VERSION),
-                    abort));
+                    abort(plan.path())));
         }
         if (plan.writesAcl) {
             // A multi cannot contain a setACL, so only the version aborts this request.
@@ -71,6 +73,7 @@ final class PermissionCheck {
         String parentPath = ZnodePath.parent(plan.path());
         Planned parent = planned.get(parentPath);
         String top = parent == null ? plan.path() : parent.top();
+        Write abort = abort(top);
         if (childless.contains(parentPath)) {
             plan.record(ErrorCode.NO_NODE);
         } else if (parent == null) {
@@ -92,6 +95,11 @@ final class PermissionCheck {
                 plan.refuseVersion();
             }
         }
+    }
+
+    /** Returns a check that fails. It is below the planned znode, because an authorization plugin may deny other subtrees. */
+    private Write abort(String path) {
+        return new Write.Check(ZnodePath.child(path, missingName), Write.WRONG_VERSION);
     }
 
     /** Returns the error of a transaction if an ACL has caused it, and otherwise {@code OK}. */

@@ -7,6 +7,7 @@ import io.zookit.spi.PluginProvider;
 import io.zookit.spi.Setting;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.IdentityGrantProvider;
+import io.zookit.spi.authorization.AuthorizerProvider;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.ConsensusProvider;
 import io.zookit.spi.protocol.ProtocolExtensionProvider;
@@ -57,6 +58,7 @@ final class TestPlugins {
         addAll(ServiceLoader.load(SessionExpiryProvider.class, loader));
         addAll(ServiceLoader.load(AuthSchemeProvider.class, loader));
         addAll(ServiceLoader.load(IdentityGrantProvider.class, loader));
+        addAll(ServiceLoader.load(AuthorizerProvider.class, loader));
         addAll(ServiceLoader.load(ProtocolExtensionProvider.class, loader));
     }
 

@@ -74,6 +74,7 @@ final class Replica {
                 expiry,
                 List.of(access),
                 List.of(access),
+                Map.of(),
                 KeeperScenario.extensions(world, server),
                 server.clock(),
                 dice(chance.any(), world.options.hashSalt()),

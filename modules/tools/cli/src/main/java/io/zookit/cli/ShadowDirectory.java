@@ -28,9 +28,10 @@ import java.util.stream.Stream;
 
 /** The directory of a shadow: its configuration, a copy of the ensemble's, and its data. */
 record ShadowDirectory(Path path) {
-    /** The keys that a shadow needs to reach the ensemble and to enforce its ACLs. Ports, directories and skipACL are not among them. */
+    /** The keys that a shadow needs to reach the ensemble and to enforce its ACLs and policies. Ports, directories and skipACL are not among them. */
     private static final Pattern INHERITED = Pattern.compile(
             "(server|group|weight)\\.[0-9]+|tickTime|initLimit|syncLimit|cnxTimeout|reconfigEnabled|observerMasterPort"
+                    + "|plugin\\.authorization|authorization\\..*"
                     + "|multiAddress\\.enabled|jute\\.maxbuffer|extendedTypesEnabled|sslQuorum|fips-mode|sessionRequireClientSASLAuth|superUser.*"
                     + "|(ssl\\.quorum|quorum\\.auth|kerberos|sasl|security|java\\.security|enforce\\.auth|(Digest|SASL)AuthenticationProvider)\\..*");
 

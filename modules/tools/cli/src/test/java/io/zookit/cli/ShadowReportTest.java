@@ -63,6 +63,15 @@ class ShadowReportTest {
     }
 
     @Test
+    void shadowInheritsTheAuthorizationPlugins() throws IOException {
+        Config shadow = create("shadow", MEMBERS + "plugin.authorization=paths\nauthorization.paths.file=/policy");
+        assertEquals(Optional.of("paths"), shadow.text("plugin.authorization"));
+        assertEquals(
+                "/policy",
+                shadow.entry("authorization.paths.file").orElseThrow().value());
+    }
+
+    @Test
     void unsafeSourcesAndDirectoriesAreRefused() throws IOException {
         assertThrows(ToolException.class, () -> create(".", MEMBERS));
         assertEquals(MEMBERS, Files.readString(directory.resolve("zoo.cfg")));

@@ -42,7 +42,7 @@ record CreateIfNotExists(
             // ClickHouse sends this operation for every ancestor of its path, also those that it may not create.
             return ErrorCode.OK;
         }
-        if (!parent.allows(Permissions.CREATE)) {
+        if (!parent.allows(Permissions.CREATE) || !tree.isAuthorized(path, Permissions.CREATE)) {
             return ErrorCode.NO_AUTH;
         }
         if (parent.stat().ephemeralOwner() != 0) {

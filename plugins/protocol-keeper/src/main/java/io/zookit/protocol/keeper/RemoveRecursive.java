@@ -41,7 +41,7 @@ record RemoveRecursive(String path, long limit) implements ExtendedWrite {
         for (int i = 0; i < paths.size(); i++) {
             String parent = paths.get(i);
             ZnodeView node = Objects.requireNonNull(tree.find(parent));
-            if (!node.allows(Permissions.DELETE)) {
+            if (!node.allows(Permissions.DELETE) || !tree.isAuthorized(parent, Permissions.DELETE)) {
                 return ErrorCode.NO_AUTH;
             }
             long children = node.stat().numChildren();

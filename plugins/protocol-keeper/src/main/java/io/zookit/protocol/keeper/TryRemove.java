@@ -40,7 +40,9 @@ record TryRemove(String path, int version) implements ExtendedWrite {
             return ErrorCode.BAD_ARGUMENTS;
         }
         ZnodeView parent = tree.find(ZnodePath.parent(path));
-        return parent == null || parent.allows(Permissions.DELETE) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+        return parent == null || (parent.allows(Permissions.DELETE) && tree.isAuthorized(path, Permissions.DELETE))
+                ? ErrorCode.OK
+                : ErrorCode.NO_AUTH;
     }
 
     @Override

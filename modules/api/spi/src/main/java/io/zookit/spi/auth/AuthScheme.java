@@ -2,6 +2,7 @@ package io.zookit.spi.auth;
 
 import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An authentication scheme, which authenticates clients and matches their identities against ACL entries.
@@ -43,6 +44,14 @@ public interface AuthScheme {
      * @param expression the id of an ACL entry of this scheme
      */
     boolean matches(String identity, String expression);
+
+    /**
+     * Returns a further condition for the ACL entries of this scheme, which depends on the request. The server calls
+     * this once, after the scheme is started.
+     */
+    default Optional<AccessMatcher> accessMatcher() {
+        return Optional.empty();
+    }
 
     /**
      * Returns whether an {@code auth} entry in a new ACL expands to the client's identities in this scheme. Return true

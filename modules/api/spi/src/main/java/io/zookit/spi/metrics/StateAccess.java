@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  */
 public interface StateAccess {
     /**
-     * Checks whether a client may read and replace all data, which requires all permissions on the root znode.
+     * Checks whether a client may read and replace all data, which requires all permissions on the root znode and the
+     * consent of the authorization plugins.
      *
      * @param client the client's addresses and certificates
      * @param scheme the authentication scheme that the client specified

@@ -9,7 +9,11 @@ import java.util.List;
  */
 public interface ZnodeView {
 
-    /** Returns whether the znode's ACL grants the client one of the {@link io.zookit.model.Permissions}. */
+    /**
+     * Returns whether the znode's ACL and the authorization plugins grant the client one of the
+     * {@link io.zookit.model.Permissions}. For CREATE and DELETE only the ACL is checked, because the plugins need the
+     * path of the child; see {@link WriteView#isAuthorized}.
+     */
     boolean allows(int permission);
 
     Stat stat();

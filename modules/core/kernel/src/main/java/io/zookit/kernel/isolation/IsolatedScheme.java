@@ -1,10 +1,12 @@
 package io.zookit.kernel.isolation;
 
+import io.zookit.spi.auth.AccessMatcher;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,11 @@ public record IsolatedScheme(AuthScheme given, ContextLoader context) implements
     @Override
     public boolean matches(String identity, String expression) {
         return given.matches(identity, expression);
+    }
+
+    @Override
+    public Optional<AccessMatcher> accessMatcher() {
+        return given.accessMatcher();
     }
 
     @Override

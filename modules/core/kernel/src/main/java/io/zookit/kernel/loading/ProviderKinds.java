@@ -4,6 +4,7 @@ import io.zookit.spi.PluginKind;
 import io.zookit.spi.PluginProvider;
 import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.IdentityGrantProvider;
+import io.zookit.spi.authorization.AuthorizerProvider;
 import io.zookit.spi.consensus.ConsensusProvider;
 import io.zookit.spi.management.ManagementProvider;
 import io.zookit.spi.metrics.MetricsExporterProvider;
@@ -23,6 +24,7 @@ public enum ProviderKinds {
     SESSION(SessionExpiryProvider.class, PluginKind.SESSION),
     AUTH_SCHEME(AuthSchemeProvider.class, PluginKind.AUTH),
     IDENTITY_GRANT(IdentityGrantProvider.class, PluginKind.AUTH),
+    AUTHORIZATION(AuthorizerProvider.class, PluginKind.AUTHORIZATION),
     METRICS(MetricsExporterProvider.class, PluginKind.METRICS),
     MANAGEMENT(ManagementProvider.class, PluginKind.MANAGEMENT),
     PROTOCOL(ProtocolExtensionProvider.class, PluginKind.PROTOCOL);

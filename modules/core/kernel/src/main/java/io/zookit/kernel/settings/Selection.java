@@ -40,6 +40,7 @@ public final class Selection {
         selection.chooseStorage();
         selection.chooseOne(PluginKind.SESSION);
         selection.chooseSeveral(PluginKind.AUTH, true);
+        selection.chooseSeveral(PluginKind.AUTHORIZATION, false);
         selection.chooseSeveral(PluginKind.METRICS, false);
         selection.chooseSeveral(PluginKind.MANAGEMENT, false);
         selection.chooseSeveral(PluginKind.PROTOCOL, false);

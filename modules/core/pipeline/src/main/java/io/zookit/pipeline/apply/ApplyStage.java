@@ -197,7 +197,7 @@ public final class ApplyStage {
             } else {
                 triggered++;
             }
-            if (access.allows(acl, Permissions.READ, who.identities())) {
+            if (access.allows(path, acl, Permissions.READ, who.identities())) {
                 who.event(type, path, zxid);
             } else {
                 access.denied(who, type, path, acl);

@@ -152,9 +152,14 @@ public final class AuthInfo {
         return false;
     }
 
+    /** Returns whether any credentials of the client have expired. */
+    public boolean awaitsRenewal() {
+        return !lapsedSchemes.isEmpty() || !expiredSchemes.isEmpty();
+    }
+
     /** Returns whether an ACL has an entry of a scheme in which the client's credentials have expired. */
     public boolean renewalMayAllow(List<Acl> acl) {
-        if (lapsedSchemes.isEmpty() && expiredSchemes.isEmpty()) {
+        if (!awaitsRenewal()) {
             return false;
         }
         return acl.stream()

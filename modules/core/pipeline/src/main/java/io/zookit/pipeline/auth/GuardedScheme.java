@@ -1,10 +1,12 @@
 package io.zookit.pipeline.auth;
 
+import io.zookit.spi.auth.AccessMatcher;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -61,6 +63,21 @@ public final class GuardedScheme implements AuthScheme {
             log.failed(subject(name), "matches", failure, DENIED);
             return false;
         }
+    }
+
+    @Override
+    public Optional<AccessMatcher> accessMatcher() {
+        AccessMatcher never = (identity, expression, request) -> false;
+        return callGuarded(
+                "accessMatcher",
+                () -> scheme.accessMatcher().map(this::guard),
+                Optional.of(never),
+                "its ACL entries grant nothing");
+    }
+
+    private AccessMatcher guard(AccessMatcher matcher) {
+        return (identity, expression, request) -> callGuarded(
+                "AccessMatcher.matches", () -> matcher.matches(identity, expression, request), false, DENIED);
     }
 
     @Override

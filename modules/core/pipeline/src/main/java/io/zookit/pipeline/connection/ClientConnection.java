@@ -382,7 +382,7 @@ public final class ClientConnection implements Caller, CommandClient {
 
     @Override
     public void eventDenied(WatchEventType type, String path, List<Acl> acl, AccessControl access) {
-        if (closed || abandoned || authInfo == null || !authInfo.renewalMayAllow(acl)) {
+        if (closed || abandoned || authInfo == null || !HeldEvents.renewalMayAllow(acl, authInfo, access)) {
             return;
         }
         if (held == null) {

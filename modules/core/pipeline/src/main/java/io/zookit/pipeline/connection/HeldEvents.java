@@ -36,6 +36,12 @@ final class HeldEvents {
         this.access = access;
     }
 
+    /** Returns whether a client may be able to read a znode once it has renewed its credentials. */
+    static boolean renewalMayAllow(List<Acl> acl, AuthInfo authInfo, AccessControl access) {
+        // The policy of an authorizer may name any scheme.
+        return access.hasAuthorizers() ? authInfo.awaitsRenewal() : authInfo.renewalMayAllow(acl);
+    }
+
     /** Appends an event, replacing an equal earlier one. Returns false if there are now too many. */
     boolean add(WatchEventType type, String path, List<Acl> acl) {
         Event event = new Event(type, path);
@@ -54,9 +60,9 @@ final class HeldEvents {
         for (var entries = events.entrySet().iterator(); entries.hasNext(); ) {
             var entry = entries.next();
             Event event = entry.getKey();
-            if (check.allows(entry.getValue(), Permissions.READ, identities)) {
+            if (check.allows(event.path(), entry.getValue(), Permissions.READ, identities)) {
                 client.event(event.type(), event.path(), MISSED);
-            } else if (authInfo.renewalMayAllow(entry.getValue())) {
+            } else if (renewalMayAllow(entry.getValue(), authInfo, access)) {
                 continue;
             }
             heapBytes -= event.heapBytes();

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * them. For a disconnected member, the last known state applies, and a member that has never connected is ignored. The
  * failure of a member therefore does not withdraw the announcement.
  *
+ * <p>Only the leader can apply authorization plugins to such a write. A member that lacks one of this server's
+ * authorization plugins therefore counts as lacking the extensions.
+ *
  * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
  */
 public final class ExtensionSupport {
@@ -29,6 +32,7 @@ public final class ExtensionSupport {
 
     private final ServerRole role;
     private final Extensions extensions;
+    private final AuthorizationSupport authorization;
     private final Set<Long> lacking = new TreeSet<>();
     private List<MemberReport> members = List.of();
 
@@ -37,8 +41,13 @@ public final class ExtensionSupport {
      * members publish.
      */
     public ExtensionSupport(
-            List<ProtocolExtension> plugins, int txnBytesMax, ServerRole role, MemberAttributes attributes) {
+            List<ProtocolExtension> plugins,
+            int txnBytesMax,
+            ServerRole role,
+            MemberAttributes attributes,
+            AuthorizationSupport authorization) {
         this.role = role;
+        this.authorization = authorization;
         AtomicBoolean failedBefore = new AtomicBoolean();
         extensions = new Extensions(plugins, txnBytesMax, this::isAnnounced, (name, failure) -> {
             if (failedBefore.getAndSet(true)) {
@@ -78,9 +87,10 @@ public final class ExtensionSupport {
                     extensions.names());
         } else if (!lacking.equals(before)) {
             LOG.info(
-                    "Members {} have not reported the protocol extensions {}; not announcing the extensions to clients",
+                    "Members {} have not reported the protocol extensions {}{}; not announcing the extensions to clients",
                     lacking,
-                    extensions.names());
+                    extensions.names(),
+                    authorization.isRequired() ? " or the authorization plugins" : "");
         }
     }
 
@@ -90,15 +100,17 @@ public final class ExtensionSupport {
      */
     public boolean isLeaderCapable() {
         // The leader is always among the connected members, but cannot be identified until it has published its epoch.
-        // It is therefore also considered capable if no voter lacks the extensions.
+        // It is therefore also considered capable if no voter lacks the extensions. Those reports may predate
+        // a restart of the leader, which is not good enough for authorization.
         return !role.forwards()
-                || (!members.isEmpty() && lacking.isEmpty())
+                || (!authorization.isRequired() && !members.isEmpty() && lacking.isEmpty())
                 || members.stream().anyMatch(member -> StatusAttributes.leads(member, role) && supports(member));
     }
 
     private boolean supports(MemberReport member) {
         return List.of(member.attributes().getOrDefault(ATTRIBUTE, "").split(",", -1))
-                .containsAll(extensions.names());
+                        .containsAll(extensions.names())
+                && authorization.isEnforcedBy(member);
     }
 
     private boolean isAnnounced() {

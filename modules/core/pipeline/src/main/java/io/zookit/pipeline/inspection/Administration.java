@@ -2,11 +2,9 @@ package io.zookit.pipeline.inspection;
 
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
-import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
-import io.zookit.operation.AccessControl;
 import io.zookit.pipeline.auth.AuthLog;
 import io.zookit.pipeline.auth.GuardedGrant;
 import io.zookit.pipeline.auth.GuardedScheme;
@@ -46,7 +44,7 @@ public final class Administration implements StateAccess, AutoCloseable {
     private final PipelineFacts facts;
     private final ProposeStage propose;
     private final Snapshots snapshots;
-    private final AccessControl access;
+
     private final SessionlessAuthenticator authenticator;
     private final AtomicBoolean restoring = new AtomicBoolean();
 
@@ -61,7 +59,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         parts.schemes().forEach(scheme -> schemes.put(scheme.scheme(), new GuardedScheme(scheme, log)));
         List<IdentityGrant> grants = new ArrayList<>();
         parts.grants().forEach(grant -> grants.add(new GuardedGrant(grant, log)));
-        this.access = new AccessControl(schemes, facts.options().skipAcl());
+
         this.authenticator = new SessionlessAuthenticator(
                 schemes,
                 grants,
@@ -95,13 +93,7 @@ public final class Administration implements StateAccess, AutoCloseable {
             return false;
         }
         boolean isShadow = facts.options().ensemble().sessionScope() == SessionScope.SHADOW;
-        List<Acl> acl = isShadow ? withoutWorld(root.acl()) : root.acl();
-        for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
-            if (!access.allows(acl, permission, identities)) {
-                return false;
-            }
-        }
-        return true;
+        return facts.access().allowsFullAccess(isShadow ? withoutWorld(root.acl()) : root.acl(), identities);
     }
 
     /** The operator of a shadow cannot protect the root, and the members may not expose their admin ports at all. */

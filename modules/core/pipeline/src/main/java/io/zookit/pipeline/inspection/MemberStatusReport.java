@@ -4,7 +4,6 @@ import io.zookit.integrity.DataState;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
-import io.zookit.operation.AccessControl;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.status.MemberState;
@@ -99,9 +98,10 @@ final class MemberStatusReport {
     /** Returns whether a client without credentials could open a session and read the membership. */
     private static boolean isOpenToAnyone(PipelineFacts facts) {
         Znode config = facts.state().tree().find(ZnodePath.CONFIG);
-        AccessControl access = new AccessControl(Map.of(), facts.options().skipAcl());
+
         return facts.options().limits().requiredSchemes().isEmpty()
-                && (config == null || access.allows(config.acl(), Permissions.READ, List.of()));
+                && (config == null
+                        || facts.access().allows(ZnodePath.CONFIG, config.acl(), Permissions.READ, List.of()));
     }
 
     private static @Nullable String digest(PipelineFacts facts) {

@@ -11,6 +11,7 @@ import io.zookit.monitoring.words.ConnectionFacts;
 import io.zookit.monitoring.words.ConnectionFacts.Service;
 import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.monitoring.words.ServerFacts;
+import io.zookit.operation.AccessControl;
 import io.zookit.operation.Caller;
 import io.zookit.pipeline.arrival.AcceptStage;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -48,6 +49,7 @@ public record PipelineFacts(
         PipelineOptions options,
         PipelineParts parts,
         ServerContext server,
+        AccessControl access,
         AcceptStage accept,
         SessionLifecycle lifecycle,
         OutstandingProposals proposals,

@@ -19,6 +19,7 @@ public final class RequestRouter {
     private final ServerRole role;
     private final SessionLifecycle sessions;
     private final AdmissionControl admission;
+    private final WriteAuthorization authorization;
     private final WritePath writes;
     private final ResponseSequencer responses;
 
@@ -26,11 +27,13 @@ public final class RequestRouter {
             ServerRole role,
             SessionLifecycle sessions,
             AdmissionControl admission,
+            WriteAuthorization authorization,
             WritePath writes,
             ResponseSequencer responses) {
         this.role = role;
         this.sessions = sessions;
         this.admission = admission;
+        this.authorization = authorization;
         this.writes = writes;
         this.responses = responses;
     }
@@ -45,6 +48,7 @@ public final class RequestRouter {
             responses.done(connection, received);
             return;
         }
+        request = authorization.filter(connection, request);
         request = sessions.filter(connection, request);
         request.started(responses.cycleNanos());
         // On a shadow, the filter has refused all writes, and a sync completes without the leader.

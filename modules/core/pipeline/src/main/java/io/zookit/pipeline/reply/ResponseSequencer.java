@@ -8,6 +8,7 @@ import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.monitoring.usage.SlowRequests;
 import io.zookit.monitoring.usage.UsageSamples;
+import io.zookit.operation.AccessCheck;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.CapacityError;
 import io.zookit.operation.Limit;
@@ -129,7 +130,12 @@ public final class ResponseSequencer {
 
     /** Returns the approximate size that the response to a read would have now; 0 means that it is small. */
     public long expectedBytes(ClientConnection connection, ReadRequest<?> request) {
-        return Math.max(0, request.answerBytes(context(connection)));
+        // A denial is reported when the request is served.
+        AccessCheck check = new AccessCheck(access, (limit, message) -> {});
+        return Math.max(
+                0,
+                request.answerBytes(new ReadContext(
+                        state.tree(), state.childLists(), state.watches(), access, connection, limits, check)));
     }
 
     /** Reserves memory for the response to a read, if {@link #respondOrQueue} has just queued that read. */

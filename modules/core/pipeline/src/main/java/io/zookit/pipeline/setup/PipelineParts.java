@@ -9,12 +9,14 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.IdentityGrant;
+import io.zookit.spi.authorization.Authorizer;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.protocol.ProtocolExtension;
 import io.zookit.spi.session.SessionExpiry;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.transport.Transport;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -29,6 +31,7 @@ import java.util.random.RandomGenerator;
  * @param expiry detects sessions that have timed out
  * @param schemes the authentication schemes, in the order in which they are consulted
  * @param grants the plugins that grant additional identities
+ * @param authorizers the authorization plugins by id, in the order in which they are consulted
  * @param extensions the plugins that add operations
  * @param clock the server's clock
  * @param random the server's random source, used by the startup thread and the state thread
@@ -48,6 +51,7 @@ public record PipelineParts(
         SessionExpiry expiry,
         List<AuthScheme> schemes,
         List<IdentityGrant> grants,
+        Map<String, Authorizer> authorizers,
         List<ProtocolExtension> extensions,
         ServerClock clock,
         RandomGenerator random,

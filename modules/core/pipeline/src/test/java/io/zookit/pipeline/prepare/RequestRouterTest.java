@@ -40,6 +40,7 @@ class RequestRouterTest {
                 fixture.role,
                 fixture.sessions,
                 new AdmissionControl(options.limits(), diskSpace, true, violations, rates, fixture.replies),
+                fixture.authorization,
                 fixture.writes,
                 fixture.responses);
     }

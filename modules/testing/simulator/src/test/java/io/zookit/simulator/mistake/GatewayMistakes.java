@@ -38,7 +38,7 @@ public final class GatewayMistakes {
                     List.of(new Edit(
                             "operation",
                             "WatchReplay",
-                            "access.allows(acl, Permissions.READ, client.identities())",
+                            "access.allows(path, acl, Permissions.READ, client.identities())",
                             "true"))),
             Map.entry(
                     Mutant.RELAY_HIDES_A_DELIBERATE_CLOSE,

@@ -202,8 +202,8 @@ final class ServerMistakes {
                     List.of(new Edit(
                             PIPELINE,
                             "ApplyStage",
-                            "if (access.allows(acl, Permissions.READ, who.identities())) {",
-                            "if (zxid % 3 != 0 && access.allows(acl, Permissions.READ, who.identities())) {"))),
+                            "if (access.allows(path, acl, Permissions.READ, who.identities())) {",
+                            "if (zxid % 3 != 0 && access.allows(path, acl, Permissions.READ, who.identities())) {"))),
             entry(
                     Mutant.LOG_SLOTS_CLAIMED_BY_BLOCKING,
                     List.of(
