@@ -106,6 +106,17 @@
                 </includes>
             </resource>
             <resource>
+                <directory>../../../templates/authorization-plugin</directory>
+                <targetPath>project-templates/authorization</targetPath>
+            </resource>
+            <resource>
+                <directory>../../../templates/storage-plugin</directory>
+                <targetPath>project-templates/authorization</targetPath>
+                <includes>
+                    <include>pom.xml</include>
+                </includes>
+            </resource>
+            <resource>
                 <directory>../../../templates/session-plugin</directory>
                 <targetPath>project-templates/session</targetPath>
             </resource>

@@ -14,5 +14,6 @@ module io.zookit.tck {
     uses io.zookit.spi.storage.StorageProvider;
     uses io.zookit.spi.auth.AuthSchemeProvider;
     uses io.zookit.spi.auth.IdentityGrantProvider;
+    uses io.zookit.spi.authorization.AuthorizerProvider;
     uses io.zookit.spi.protocol.ProtocolExtensionProvider;
 }

@@ -376,16 +376,27 @@ class LayoutRulesTest {
     @Test
     void everyPluginIsHeldAgainstTheContractsOfItsKind() {
         Map<String, List<String>> contracts = Map.of(
-                "StorageProvider", List.of("LogStoreContract", "SnapshotStoreContract", "ValueStoreContract"),
-                "AuthSchemeProvider", List.of("AuthSchemeContract"),
-                "IdentityGrantProvider", List.of("IdentityGrantContract"),
-                "TransportProvider", List.of("TransportContract"),
-                "SessionExpiryProvider", List.of("SessionExpiryContract"),
-                "MetricsExporterProvider", List.of("MetricsExporterContract"),
-                "ManagementProvider", List.of("ManagementContract"),
-                "ProtocolExtensionProvider", List.of("ProtocolExtensionContract"),
+                "StorageProvider",
+                List.of("LogStoreContract", "SnapshotStoreContract", "ValueStoreContract"),
+                "AuthSchemeProvider",
+                List.of("AuthSchemeContract"),
+                "IdentityGrantProvider",
+                List.of("IdentityGrantContract"),
+                "AuthorizerProvider",
+                List.of("AuthorizerContract"),
+                "TransportProvider",
+                List.of("TransportContract"),
+                "SessionExpiryProvider",
+                List.of("SessionExpiryContract"),
+                "MetricsExporterProvider",
+                List.of("MetricsExporterContract"),
+                "ManagementProvider",
+                List.of("ManagementContract"),
+                "ProtocolExtensionProvider",
+                List.of("ProtocolExtensionContract"),
                 // The contract of consensus is the simulator's.
-                "ConsensusProvider", List.of());
+                "ConsensusProvider",
+                List.of());
         List<String> violations = new ArrayList<>();
         for (SourceModule plugin : SOURCE_TREE.plugins()) {
             String tests = SourceTree.filesBelow(plugin.folder().resolve("src/test/java"), ".java").stream()

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.zookit.model.Acl;
+import io.zookit.model.Permissions;
 import io.zookit.spi.Lifecycle;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
+import io.zookit.spi.auth.AccessRequest;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.auth.AuthSchemeProvider;
@@ -357,8 +360,24 @@ public abstract class AuthSchemeContract {
         for (String identity : identities()) {
             answers.add(scheme.userName(identity));
             ids.forEach(id -> answers.add(scheme.matches(identity, id)));
+            ids.stream()
+                    .filter(id -> scheme.matches(identity, id))
+                    .forEach(id -> answers.add(accessMatches(scheme, identity, id)));
         }
         return answers;
+    }
+
+    /** Collects the results of the scheme's access matcher for each permission, if it has one. */
+    private static List<Boolean> accessMatches(AuthScheme scheme, String identity, String expression) {
+        List<Boolean> results = new ArrayList<>();
+        scheme.accessMatcher().ifPresent(matcher -> {
+            for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
+                results.add(matcher.matches(identity, expression, new AccessRequest("/", permission)));
+                results.add(
+                        matcher.matches(identity, expression, new AccessRequest("/a/b", permission, Acl.OPEN_UNSAFE)));
+            }
+        });
+        return results;
     }
 
     /**

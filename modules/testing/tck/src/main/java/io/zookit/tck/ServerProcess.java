@@ -152,6 +152,7 @@ final class ServerProcess implements AutoCloseable {
         // ones.
         kinds.removeAll(Set.of(
                 PluginKind.AUTH.word(),
+                PluginKind.AUTHORIZATION.word(),
                 PluginKind.METRICS.word(),
                 PluginKind.MANAGEMENT.word(),
                 PluginKind.PROTOCOL.word()));

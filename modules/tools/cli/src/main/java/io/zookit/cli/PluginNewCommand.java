@@ -35,7 +35,7 @@ final class PluginNewCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "KIND",
-            description = "auth, metrics, protocol, session, storage or transport.")
+            description = "auth, authorization, metrics, protocol, session, storage or transport.")
     private String kind = "";
 
     @Parameters(

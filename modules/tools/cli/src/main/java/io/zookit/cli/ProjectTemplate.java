@@ -20,6 +20,8 @@ final class ProjectTemplate {
     private static final Map<String, String> WORDS = Map.of(
             "auth",
             "token",
+            "authorization",
+            "paths",
             "metrics",
             "graphite",
             "protocol",
@@ -51,11 +53,11 @@ final class ProjectTemplate {
         }
         String oldType = word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
         // First normalize the templates that differ from the rest: one is a plugin of Zookit itself and uses its
-        // package, and four reuse the pom.xml of the storage template.
+        // package, and five reuse the pom.xml of the storage template.
         rename("\\bio\\.zookit\\." + kind + "\\." + word + "\\b", "com.example.zookit." + word);
         rename("\\bio/zookit/" + kind + "/" + word + "\\b", "com/example/zookit/" + word);
         rename("\\bstorage-journal\\b", kind + "-" + word);
-        rename("\\bA storage plugin\\b", "A " + kind + " plugin");
+        rename("\\bA storage plugin\\b", (kind.startsWith("a") ? "An " : "A ") + kind + " plugin");
         rename("(?<=com[./]example[./]zookit[./])" + word + "\\b", packageWord);
         rename("\\bcom\\.example\\b", group);
         rename("\\bcom/example\\b", group.replace('.', '/'));

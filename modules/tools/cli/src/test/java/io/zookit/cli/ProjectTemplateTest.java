@@ -51,10 +51,16 @@ class ProjectTemplateTest {
     @Test
     void aProjectOfEachKindIsWholeAndHasItsNames() throws IOException {
         Map<String, String> providers = Map.of(
-                "session", "io.zookit.spi.session.SessionExpiryProvider",
-                "metrics", "io.zookit.spi.metrics.MetricsExporterProvider",
-                "transport", "io.zookit.spi.transport.TransportProvider",
-                "auth", "io.zookit.spi.auth.AuthSchemeProvider");
+                "session",
+                "io.zookit.spi.session.SessionExpiryProvider",
+                "metrics",
+                "io.zookit.spi.metrics.MetricsExporterProvider",
+                "transport",
+                "io.zookit.spi.transport.TransportProvider",
+                "authorization",
+                "io.zookit.spi.authorization.AuthorizerProvider",
+                "auth",
+                "io.zookit.spi.auth.AuthSchemeProvider");
         for (Map.Entry<String, String> each : providers.entrySet()) {
             String kind = each.getKey();
             Map<String, byte[]> project = project(kind, "my-own", "org.acme");
@@ -66,7 +72,7 @@ class ProjectTemplateTest {
             assertTrue(module.contains("module org.acme.zookit.myown {") && module.contains(provider), module);
             String pom = text(project, "pom.xml");
             assertTrue(pom.contains("<artifactId>" + kind + "-my-own</artifactId>"), pom);
-            assertTrue(pom.contains(kind.equals("auth") ? "scheme for Zookit" : "A " + kind + " plugin for"), pom);
+            assertTrue(pom.contains(kind.equals("auth") ? "scheme for Zookit" : " " + kind + " plugin for"), pom);
             String readme = text(project, "README.md");
             assertTrue(readme.startsWith("# " + kind + "-my-own\n"), readme);
             assertTrue(readme.contains("plugin." + kind + "=") && readme.contains("my-own"), readme);
@@ -91,7 +97,8 @@ class ProjectTemplateTest {
         IllegalArgumentException unknown =
                 assertThrows(IllegalArgumentException.class, () -> ProjectTemplate.of("consensus", "mine", "org.acme"));
         assertEquals(
-                "consensus: expected auth, metrics, protocol, session, storage or transport", unknown.getMessage());
+                "consensus: expected auth, authorization, metrics, protocol, session, storage or transport",
+                unknown.getMessage());
         assertThrows(IllegalArgumentException.class, () -> ProjectTemplate.of("auth", "mine", "org.new"));
         assertThrows(IllegalArgumentException.class, () -> ProjectTemplate.of("auth", "mine", "../x"));
     }

@@ -1,0 +1,2 @@
+/** An authorization plugin with rules for subtrees. */
+package com.example.zookit.paths;
