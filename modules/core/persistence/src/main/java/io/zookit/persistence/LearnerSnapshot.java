@@ -19,7 +19,7 @@ public final class LearnerSnapshot extends SnapshotOutput implements StreamedSna
     private static final Logger LOG = LoggerFactory.getLogger(LearnerSnapshot.class);
 
     /** The time in which a learner must take a chunk. The tree has one traversal at a time, so other snapshots wait. */
-    static final long STALL_MILLIS_MAX = 15_000;
+    public static final long STALL_MILLIS_MAX = 15_000;
 
     private final long zxid;
     private final List<List<Acl>> acls;

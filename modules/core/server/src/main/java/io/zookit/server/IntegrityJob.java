@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
+import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.spi.ServerClock;
@@ -16,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records the durable position of the log, and runs the {@link Scrubber} slowly enough that clients do not notice it. */
-final class IntegrityJob implements Workers.Job {
+final class IntegrityJob implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
 
     private static final String INTERVAL_KEY = "repair.checkIntervalSeconds";
@@ -41,7 +42,7 @@ final class IntegrityJob implements Workers.Job {
     private final long intervalMillis;
     private final boolean adaptive;
 
-    private volatile Workers.@Nullable Worker worker;
+    private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean stopped;
     private long nextSaveMillis;
     private long nextCheckMillis;
@@ -67,7 +68,7 @@ final class IntegrityJob implements Workers.Job {
     /** Aborts the check, and records the final position. Call after the pipeline is closed. */
     void stop() {
         stopped = true;
-        Workers.Worker current = worker;
+        JobRunner.Worker current = worker;
         if (current != null) {
             current.wake();
             current.join();
@@ -82,7 +83,7 @@ final class IntegrityJob implements Workers.Job {
             check();
         }
         return stopped
-                ? Workers.OVER
+                ? JobRunner.OVER
                 : Math.max(1, Math.min(nextSaveMillis, nextCheckMillis) - clock.monotonicMillis());
     }
 

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.persistence.DigestComparison;
+import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.server.repair.ShadowRecord;
@@ -13,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Adds the results of a shadow's digest comparisons to its {@link ShadowRecord}. */
-final class ShadowRecorder implements Workers.Job {
+final class ShadowRecorder implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(ShadowRecorder.class);
     private static final long INTERVAL_MILLIS = 1_000;
 
     private final Path dataDirectory;
     private final Pipeline pipeline;
     private final ServerClock clock;
-    private volatile Workers.@Nullable Worker worker;
+    private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean stopped;
     private long recordedMatches;
     private boolean failing;
@@ -39,7 +40,7 @@ final class ShadowRecorder implements Workers.Job {
     /** Records the last results. Call before the pipeline is closed. */
     void stop() {
         stopped = true;
-        Workers.Worker current = worker;
+        JobRunner.Worker current = worker;
         if (current != null) {
             current.wake();
             current.join();
@@ -70,6 +71,6 @@ final class ShadowRecorder implements Workers.Job {
             }
             failing = true;
         }
-        return last ? Workers.OVER : INTERVAL_MILLIS;
+        return last ? JobRunner.OVER : INTERVAL_MILLIS;
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.model.Zxid;
+import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
@@ -10,13 +11,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes the snapshots that {@code zkTool.sh purge --reclaim} requests through a {@link SnapshotRequestFile}. */
-final class SnapshotRequestWatcher implements Workers.Job {
+final class SnapshotRequestWatcher implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequestWatcher.class);
     private static final long POLL_MILLIS = 1_000;
 
     private final SnapshotRequestFile request;
     private final LongSupplier takeSnapshot;
-    private volatile Workers.@Nullable Worker worker;
+    private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean stopped;
 
     /**
@@ -36,7 +37,7 @@ final class SnapshotRequestWatcher implements Workers.Job {
     /** Stops watching. Call after the pipeline is closed, which ends the wait for a snapshot. */
     void stop() {
         stopped = true;
-        Workers.Worker current = worker;
+        JobRunner.Worker current = worker;
         if (current != null) {
             current.wake();
             current.join();
@@ -46,7 +47,7 @@ final class SnapshotRequestWatcher implements Workers.Job {
     @Override
     public long work() {
         if (stopped) {
-            return Workers.OVER;
+            return JobRunner.OVER;
         }
         try {
             if (request.isRunning()) {
@@ -57,7 +58,7 @@ final class SnapshotRequestWatcher implements Workers.Job {
         } catch (IOException e) {
             LOG.warn("Cannot respond to the snapshot request in the data directory: {}", e.toString());
         }
-        return stopped ? Workers.OVER : POLL_MILLIS;
+        return stopped ? JobRunner.OVER : POLL_MILLIS;
     }
 
     private void serve() throws IOException {

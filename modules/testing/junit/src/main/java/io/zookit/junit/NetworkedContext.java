@@ -6,6 +6,7 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
@@ -52,6 +53,11 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     @Override
     public void readinessCheck(Supplier<Optional<String>> check) {
         context.readinessCheck(check);
+    }
+
+    @Override
+    public List<String> storageCodecs() {
+        return context.storageCodecs();
     }
 
     @Override

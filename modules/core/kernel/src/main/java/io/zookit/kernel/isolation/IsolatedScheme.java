@@ -67,7 +67,7 @@ public record IsolatedScheme(AuthScheme given, ContextLoader context) implements
 
     @Override
     public Optional<AccessMatcher> accessMatcher() {
-        return given.accessMatcher();
+        return context.call(given::accessMatcher);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.arrival;
 
+import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.spi.transport.ConnectionHandler;
@@ -35,7 +36,7 @@ public final class ClientPort implements AutoCloseable {
 
     // Guarded by this.
     private @Nullable String wanted;
-    private Workers.@Nullable Worker mover;
+    private JobRunner.@Nullable Worker mover;
     /** Set by {@link #start}, before any thread that reads it is started. */
     private @Nullable Opening opening;
 
@@ -133,7 +134,7 @@ public final class ClientPort implements AutoCloseable {
     private long move() {
         String address = take();
         if (address == null) {
-            return Workers.OVER;
+            return JobRunner.OVER;
         }
         return moveNow(address) ? 0 : later(address);
     }
@@ -228,7 +229,7 @@ public final class ClientPort implements AutoCloseable {
     /** Waits for an address change in progress to end. The transport must already be closed. */
     @Override
     public void close() {
-        Workers.Worker last;
+        JobRunner.Worker last;
         synchronized (this) {
             closed = true;
             last = mover;

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.schedule;
 
+import io.zookit.persistence.JobRunner;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ public final class BackgroundTasks implements AutoCloseable {
     private final Workers workers;
     private final String role;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private Workers.@Nullable Worker worker;
+    private JobRunner.@Nullable Worker worker;
     private volatile boolean closed;
 
     /** @param role the purpose of the tasks, used in the thread name */
@@ -30,11 +31,11 @@ public final class BackgroundTasks implements AutoCloseable {
 
     private long runNext() {
         if (closed) {
-            return Workers.OVER;
+            return JobRunner.OVER;
         }
         Runnable task = tasks.poll();
         if (task == null) {
-            return Workers.UNTIL_WOKEN;
+            return JobRunner.UNTIL_WOKEN;
         }
         task.run();
         return 0;
@@ -43,7 +44,7 @@ public final class BackgroundTasks implements AutoCloseable {
     /** Drops the queued tasks, and waits for the one that is running. */
     @Override
     public void close() {
-        Workers.Worker started;
+        JobRunner.Worker started;
         synchronized (this) {
             closed = true;
             started = worker;

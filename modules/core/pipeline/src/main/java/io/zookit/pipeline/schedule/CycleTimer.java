@@ -1,5 +1,6 @@
 package io.zookit.pipeline.schedule;
 
+import io.zookit.persistence.JobRunner;
 import io.zookit.spi.ServerClock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ public final class CycleTimer implements AutoCloseable {
     private final Runnable announce;
     private final Workers workers;
     private final AtomicLong deadlineMillis = new AtomicLong(NEVER);
-    private Workers.@Nullable Worker worker;
+    private JobRunner.@Nullable Worker worker;
     private volatile boolean closed;
 
     public CycleTimer(ServerClock clock, Runnable announce, Workers workers) {
@@ -40,10 +41,10 @@ public final class CycleTimer implements AutoCloseable {
     private long work() {
         long deadline = deadlineMillis.get();
         if (closed) {
-            return Workers.OVER;
+            return JobRunner.OVER;
         }
         if (deadline == NEVER) {
-            return Workers.UNTIL_WOKEN;
+            return JobRunner.UNTIL_WOKEN;
         }
         long rest = deadline - clock.monotonicMillis();
         if (rest > 0) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.schedule.ThreadWorkers;
 import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.setup.ClientAddresses;
@@ -98,13 +99,13 @@ class ClientPortTest {
         moving.moveTo("127.0.0.1:2182");
         for (int attempt = 1; attempt <= 2; attempt++) {
             long rest = workers.jobs.get(0).work();
-            assertTrue(rest > 0 && rest < Workers.UNTIL_WOKEN, () -> "the next try comes after " + rest + " ms");
+            assertTrue(rest > 0 && rest < JobRunner.UNTIL_WOKEN, () -> "the next try comes after " + rest + " ms");
             assertEquals(PLAIN.get(), moving.bound());
         }
         busy.free = true;
         assertEquals(0, workers.jobs.get(0).work());
         assertEquals(at(2182), moving.bound());
-        assertEquals(Workers.OVER, workers.jobs.get(0).work());
+        assertEquals(JobRunner.OVER, workers.jobs.get(0).work());
         assertEquals(1, workers.jobs.size());
     }
 
@@ -125,7 +126,7 @@ class ClientPortTest {
         absent.free = true;
         assertEquals(0, workers.jobs.get(0).work());
         assertEquals(new InetSocketAddress("127.0.0.2", 2181), moving.bound());
-        assertEquals(Workers.OVER, workers.jobs.get(0).work());
+        assertEquals(JobRunner.OVER, workers.jobs.get(0).work());
     }
 
     @Test
@@ -141,7 +142,7 @@ class ClientPortTest {
         assertEquals(1, workers.woken);
         assertEquals(0, workers.jobs.get(0).work());
         assertEquals(List.of("moves to 2182", "moves to 2183"), busy.moves);
-        assertEquals(Workers.OVER, workers.jobs.get(0).work());
+        assertEquals(JobRunner.OVER, workers.jobs.get(0).work());
     }
 
     @Test
@@ -151,7 +152,7 @@ class ClientPortTest {
         staying.start(new ClientAddresses(PLAIN, Optional.empty(), -1), transport);
         staying.moveTo("127.0.0.1:2182");
         assertEquals(0, workers.jobs.get(0).work());
-        assertEquals(Workers.OVER, workers.jobs.get(0).work());
+        assertEquals(JobRunner.OVER, workers.jobs.get(0).work());
         assertEquals(PLAIN.get(), staying.bound());
     }
 

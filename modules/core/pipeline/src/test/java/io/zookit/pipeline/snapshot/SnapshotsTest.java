@@ -13,6 +13,7 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.Statistics;
+import io.zookit.persistence.JobRunner;
 import io.zookit.persistence.LearnerSnapshot;
 import io.zookit.persistence.ReplayBudget;
 import io.zookit.persistence.RetentionPolicy;
@@ -337,7 +338,7 @@ class SnapshotsTest {
     }
 
     /** Runs a job only when the test calls {@link #run}. */
-    private static final class SteppedWorker implements Workers, Workers.Worker {
+    private static final class SteppedWorker implements Workers, JobRunner.Worker {
         private Job job;
 
         void run() {

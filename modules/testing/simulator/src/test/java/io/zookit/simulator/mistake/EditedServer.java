@@ -17,29 +17,18 @@ final class EditedServer extends ClassLoader {
     private static final String SIMULATOR = "io.zookit.simulator.";
 
     /** For each module that is edited the packages that know it. */
-    private static final Map<String, List<String>> ANEW = Map.of(
-            "client",
-            List.of("io.zookit.client.", "io.zookit.recipes.", SIMULATOR),
-            "relay",
-            List.of("io.zookit.relay.", SIMULATOR),
-            "recipes",
-            List.of("io.zookit.recipes.", SIMULATOR),
-            "tree",
-            List.of("io.zookit.tree.", PERSISTENCE, OPERATION, MONITORING, PIPELINE, SIMULATOR),
-            "operation",
-            List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR),
-            "integrity",
-            List.of("io.zookit.integrity.", PERSISTENCE, PIPELINE, SIMULATOR),
-            "persistence",
-            List.of(PERSISTENCE, PIPELINE, SIMULATOR),
-            "pipeline",
-            List.of(PIPELINE, SIMULATOR),
-            "protocol-keeper",
-            List.of("io.zookit.protocol.keeper."),
-            "zab",
-            List.of("io.zookit.zab.", "io.zookit.ensemble.", SIMULATOR),
-            "ensemble",
-            List.of("io.zookit.ensemble.", SIMULATOR));
+    private static final Map<String, List<String>> ANEW = Map.ofEntries(
+            Map.entry("client", List.of("io.zookit.client.", "io.zookit.recipes.", SIMULATOR)),
+            Map.entry("relay", List.of("io.zookit.relay.", SIMULATOR)),
+            Map.entry("recipes", List.of("io.zookit.recipes.", SIMULATOR)),
+            Map.entry("tree", List.of("io.zookit.tree.", PERSISTENCE, OPERATION, MONITORING, PIPELINE, SIMULATOR)),
+            Map.entry("operation", List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR)),
+            Map.entry("integrity", List.of("io.zookit.integrity.", PERSISTENCE, PIPELINE, SIMULATOR)),
+            Map.entry("persistence", List.of(PERSISTENCE, PIPELINE, SIMULATOR)),
+            Map.entry("pipeline", List.of(PIPELINE, SIMULATOR)),
+            Map.entry("protocol-keeper", List.of("io.zookit.protocol.keeper.")),
+            Map.entry("zab", List.of("io.zookit.zab.", "io.zookit.ensemble.", SIMULATOR)),
+            Map.entry("ensemble", List.of("io.zookit.ensemble.", SIMULATOR)));
 
     private final Map<String, byte[]> edited;
     private final List<String> anew;
