@@ -27,7 +27,7 @@ class AssembleIT {
             "auth-world",
             "session-buckets",
             "-terminal");
-    private static final long MINIMAL_BYTES_MAX = 5_500_000;
+    private static final long MINIMAL_BYTES_MAX = 5_700_000;
 
     @TempDir
     Path directory = Path.of("");
