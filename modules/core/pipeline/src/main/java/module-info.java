@@ -22,9 +22,12 @@ module io.zookit.pipeline {
     exports io.zookit.pipeline.limits to
             io.zookit.server,
             io.zookit.simulator;
+    exports io.zookit.pipeline.memory to
+            io.zookit.server,
+            io.zookit.simulator;
     exports io.zookit.pipeline.query to
             io.zookit.server;
-    exports io.zookit.pipeline.schedule to
+    exports io.zookit.pipeline.thread to
             io.zookit.server,
             io.zookit.simulator;
     exports io.zookit.pipeline.setup to

@@ -1,14 +1,14 @@
 package io.zookit.pipeline;
 
 import io.zookit.persistence.SnapshotPreloader;
-import io.zookit.pipeline.apply.CommitStage;
-import io.zookit.pipeline.arrival.ClientPort;
 import io.zookit.pipeline.ensemble.StatusAttributes;
-import io.zookit.pipeline.log.LogQueue;
-import io.zookit.pipeline.schedule.BackgroundTasks;
-import io.zookit.pipeline.schedule.InlineDispatchPolicy;
-import io.zookit.pipeline.schedule.StateTaskQueue;
 import io.zookit.pipeline.setup.FatalErrorHandler;
+import io.zookit.pipeline.stage.accept.ClientPort;
+import io.zookit.pipeline.stage.commit.CommitStage;
+import io.zookit.pipeline.stage.log.LogQueue;
+import io.zookit.pipeline.thread.BackgroundTasks;
+import io.zookit.pipeline.thread.InlineDispatchPolicy;
+import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
@@ -89,13 +89,13 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
         this.preloader = preloader;
         this.tasks = stages.tasks;
         this.dispatch = new InlineDispatchPolicy(stages.executor);
-        this.log = stages.logQueue;
+        this.log = stages.log.queue();
         this.commit = stages.commit;
         this.clients = clients;
         this.bookkeeping = new BackgroundTasks(stages.parts.workers(), "bookkeeping");
         this.fatal = fatal;
         this.unchargedBytesMax = budget.replicationBytes() / 4;
-        this.loggedZxid = stages.proposals.lastZxid();
+        this.loggedZxid = stages.propose.outstanding().lastZxid();
         stages.snapshots.suspend();
     }
 
@@ -122,7 +122,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
             tasks.addAndSchedule(() -> {
                 member.roles.begin(changed, epoch, committed, fencing);
                 if (changed == Role.LEADING) {
-                    StatusAttributes.publishLeadership(stages.attributes, epoch);
+                    StatusAttributes.publishLeadership(stages.members.attributes(), epoch);
                 }
             });
         } else if (before != Role.LOOKING) {
@@ -163,11 +163,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
             receivedBytes = after;
             tasks.add(() -> {
                 takenBytes.setRelease(after);
-                if (stages.proposals.exceedMemory()) {
+                if (stages.propose.outstanding().exceedMemory()) {
                     // The queue may not run empty during a long synchronization.
                     stages.apply.applyUpTo(committed);
                 }
-                stages.forwarder.logged(zxid, record);
+                stages.members.forwarder().logged(zxid, record);
             });
         }
     }
@@ -192,7 +192,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public boolean reserveBacklog(long bytes) {
-        return stages.memory.reserveBacklog(bytes);
+        return stages.limits.memory().reserveBacklog(bytes);
     }
 
     @Override
@@ -255,27 +255,27 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void requested(long link, ForwardedRequest request) {
-        enqueue(() -> stages.leader.requested(link, request));
+        enqueue(() -> stages.writes.leader().requested(link, request));
     }
 
     @Override
     public void synced() {
-        enqueueWhenApplied(stages.forwarder::synced);
+        enqueueWhenApplied(stages.members.forwarder()::synced);
     }
 
     @Override
     public void touched(long link, List<TouchedSession> sessions) {
-        enqueue(() -> stages.owners.touched(sessions));
+        enqueue(() -> stages.sessions.owners().touched(sessions));
     }
 
     @Override
     public void revalidate(long link, long sessionId, int timeoutMillis) {
-        enqueueWhenApplied(() -> stages.leader.revalidate(link, sessionId, timeoutMillis));
+        enqueueWhenApplied(() -> stages.writes.leader().revalidate(link, sessionId, timeoutMillis));
     }
 
     @Override
     public void revalidated(long sessionId, boolean valid) {
-        enqueueWhenApplied(() -> stages.sessions.revalidated(sessionId, valid));
+        enqueueWhenApplied(() -> stages.sessions.lifecycle().revalidated(sessionId, valid));
     }
 
     @Override
@@ -295,23 +295,23 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public Set<Integer> channelTypes() {
-        return stages.channel.servedTypes();
+        return stages.members.channel().servedTypes();
     }
 
     @Override
     public void channelOpened(Set<Integer> types) {
         // A shadow sends no request to the leader.
-        stages.channel.opened(stages.sessions.isShadow() ? Set.of() : types);
+        stages.members.channel().opened(stages.sessions.lifecycle().isShadow() ? Set.of() : types);
     }
 
     @Override
     public void requestReceived(long link, ChannelMessage request) {
-        enqueue(() -> stages.channel.requestReceived(link, request));
+        enqueue(() -> stages.members.channel().requestReceived(link, request));
     }
 
     @Override
     public void responseReceived(ChannelMessage response) {
-        enqueue(() -> stages.channel.responseReceived(response));
+        enqueue(() -> stages.members.channel().responseReceived(response));
     }
 
     /** Queues a task that the state thread runs after it has applied everything committed so far. */
@@ -337,7 +337,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void membershipChanged(String text) {
-        tasks.addAndSchedule(() -> stages.configNode.changed(text));
+        tasks.addAndSchedule(() -> stages.members.configNode().changed(text));
     }
 
     @Override
@@ -374,12 +374,12 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public Map<String, String> initialAttributes() {
-        return stages.attributes.own();
+        return stages.members.attributes().own();
     }
 
     @Override
     public void membersReported(List<MemberReport> members) {
-        tasks.addAndSchedule(() -> stages.attributes.reported(members));
+        tasks.addAndSchedule(() -> stages.members.attributes().reported(members));
     }
 
     @Override

@@ -2,16 +2,16 @@ package io.zookit.pipeline;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.persistence.Recovery;
+import io.zookit.pipeline.digest.comparison.ComparisonRequests;
+import io.zookit.pipeline.digest.comparison.DivergenceMonitor;
 import io.zookit.pipeline.inspection.EnsembleMemberFacts;
-import io.zookit.pipeline.role.ComparisonRequests;
-import io.zookit.pipeline.role.DivergenceMonitor;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.ReadOnlyMode;
 import io.zookit.pipeline.role.RoleTransitions;
 import io.zookit.pipeline.role.StateReloader;
-import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.TimedTask;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -30,22 +30,22 @@ final class EnsembleStages {
         roles = new RoleTransitions(
                 server,
                 state.apply,
-                state.proposals,
-                state.forwarder,
-                state.leader,
-                state.channel,
-                state.sessions,
-                clients.retention,
-                state.reaper,
+                state.propose.outstanding(),
+                state.members.forwarder(),
+                state.writes.leader(),
+                state.members.channel(),
+                state.sessions.lifecycle(),
+                clients.prepare.retention(),
+                state.propose.reaper(),
                 readOnly);
         reloader = new StateReloader(
                 server,
-                state.forwarder,
+                state.members.forwarder(),
                 roles,
                 state.apply,
-                state.proposals,
+                state.propose.outstanding(),
                 state.commit,
-                state.configNode,
+                state.members.configNode(),
                 state.snapshots,
                 recovery);
         long serverId = state.options.description().machine().serverId();
@@ -57,22 +57,22 @@ final class EnsembleStages {
                 ? new DivergenceMonitor(
                         server,
                         serverId,
-                        state.attributes,
+                        state.members.attributes(),
                         state.apply.digests(),
                         repair,
-                        state.configNode,
+                        state.members.configNode(),
                         roles,
-                        new ComparisonRequests(server, state.channel))
+                        new ComparisonRequests(server, state.members.channel()))
                 : nowMillis -> {};
         elections = new ElectionHistory(serverId, server.clock());
         facts = new EnsembleMemberFacts(
                 server,
                 roles,
-                state.owners,
-                state.configNode,
+                state.sessions.owners(),
+                state.members.configNode(),
                 elections,
-                Objects.requireNonNull(clients.controller),
-                state.attributes,
-                state.voterBudgets);
+                Objects.requireNonNull(clients.operators.controller()),
+                state.members.attributes(),
+                state.heap.voters());
     }
 }

@@ -1,13 +1,11 @@
 package io.zookit.pipeline;
 
-import com.lmax.disruptor.ExceptionHandler;
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.Metrics;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.persistence.Recovery;
 import io.zookit.persistence.SnapshotPreloader;
-import io.zookit.pipeline.arrival.ClientPort;
 import io.zookit.pipeline.cycle.ConsensusIntake;
 import io.zookit.pipeline.cycle.CycleOutput;
 import io.zookit.pipeline.cycle.DutyCycle;
@@ -15,24 +13,23 @@ import io.zookit.pipeline.ensemble.StatusAttributes;
 import io.zookit.pipeline.inspection.Administration;
 import io.zookit.pipeline.inspection.PipelineFacts;
 import io.zookit.pipeline.inspection.PipelineMetrics;
-import io.zookit.pipeline.limits.LowerDataLimit;
-import io.zookit.pipeline.log.LogEvent;
+import io.zookit.pipeline.memory.LowerDataLimit;
 import io.zookit.pipeline.query.MemberJob;
 import io.zookit.pipeline.query.PurgeJob;
 import io.zookit.pipeline.query.QueryExecutor;
 import io.zookit.pipeline.reload.LiveSettings;
-import io.zookit.pipeline.schedule.CycleTimer;
-import io.zookit.pipeline.schedule.RunningTask;
-import io.zookit.pipeline.schedule.StateExecutor;
-import io.zookit.pipeline.schedule.TimedTask;
-import io.zookit.pipeline.schedule.Workers;
 import io.zookit.pipeline.session.RelayHeartbeats;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.SessionRecovery;
+import io.zookit.pipeline.stage.accept.ClientPort;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.CycleTimer;
+import io.zookit.pipeline.thread.RunningTask;
+import io.zookit.pipeline.thread.StateExecutor;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.Replica;
@@ -74,7 +71,6 @@ public final class Pipeline implements AutoCloseable {
     private final Replica replica;
     private final StateExecutor executor;
     private final DutyCycle cycle;
-    private final Workers.RingReader logReader;
     private final CycleTimer timer;
     private final ClientPort port;
     private final Inspection inspection;
@@ -99,7 +95,7 @@ public final class Pipeline implements AutoCloseable {
         this.recoveryText = recovered.text();
         this.recoveredZxid = recovered.lastZxid();
         this.executor = new StateExecutor(this::runCycle, parts.transport());
-        this.stages = new StateStages(parts, options, executor, recovered);
+        this.stages = new StateStages(parts, options, executor, recovered, this::fail);
         this.clients = new ClientStages(stages);
         this.port = new ClientPort(parts.transport(), parts.workers());
         this.timer = new CycleTimer(parts.clock(), executor::schedule, parts.workers());
@@ -115,28 +111,33 @@ public final class Pipeline implements AutoCloseable {
         long startMillis = parts.clock().monotonicMillis();
         this.view = new StateView(
                 server.state(),
-                stages.memory,
-                () -> stages.forwarder.waiting() + stages.pendingConnects.size(),
+                stages.limits.memory(),
+                () -> stages.members.forwarder().waiting() + stages.sessions.pendingConnects(),
                 member == null ? () -> startMillis : member.roles::sinceMillis);
         PipelineFacts facts = new PipelineFacts(
                 options,
                 parts,
                 server,
-                stages.access,
+                stages.access.control(),
                 clients.accept,
-                stages.sessions,
-                stages.proposals,
+                stages.sessions.lifecycle(),
+                stages.propose.outstanding(),
                 stages.apply.digests(),
-                stages.diskSpace,
-                stages.heap,
-                stages.responses.usage(),
+                stages.log.diskSpace(),
+                stages.heap.monitor(),
+                stages.reply.responses().usage(),
                 member == null ? null : member.facts,
-                new Metrics(server.statistics(), stages.violations),
-                new PipelineMetrics(
-                        parts.clock(), recovered, clients.authenticate, clients.connectRate::dropProbability));
-        clients.commandRunner.setFacts(facts);
-        clients.queries.handler(new QueryExecutor(
-                facts, stages.attributes, stages.channel, stages.responses.slowRequests(), clients.jobs)::execute);
+                new Metrics(server.statistics(), stages.limits.violations()),
+                new PipelineMetrics(parts.clock(), recovered, clients.authenticate, clients.prepare::dropProbability));
+        clients.operators.commands().setFacts(facts);
+        clients.operators
+                .queries()
+                .handler(new QueryExecutor(
+                        facts,
+                        stages.members.attributes(),
+                        stages.members.channel(),
+                        stages.reply.responses().slowRequests(),
+                        clients.operators.jobs())::execute);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 ensemble == null ? callback -> callback.accept(null) : ensemble::facts;
         this.inspection = new Inspection(
@@ -148,33 +149,36 @@ public final class Pipeline implements AutoCloseable {
                 ensemble == null ? (reset, callback) -> callback.accept(List.of()) : ensemble::observers,
                 port::bound,
                 port::secure);
-        this.administration = new Administration(inspection, facts, stages.propose, stages.snapshots);
-        this.logReader = parts.workers().read("log", stages.logRing, stages.log, new StopOnException());
+        this.administration = new Administration(inspection, facts, stages.propose.stage(), stages.snapshots);
     }
 
     private DutyCycle dutyCycle(@Nullable EnsembleStages member) {
         List<TimedTask> backlog = member == null
                 ? List.of(clients.slowClients)
-                : List.of(stages.leader, clients.slowClients, clients.retention);
+                : List.of(stages.writes.leader(), clients.slowClients, clients.prepare.retention());
         List<TimedTask> timers = member == null
-                ? List.of(stages.tracker, stages.reaper)
+                ? List.of(stages.sessions.tracker(), stages.propose.reaper())
                 : List.of(
-                        stages.leases,
-                        stages.tracker,
-                        stages.reaper,
+                        stages.sessions.leases(),
+                        stages.sessions.tracker(),
+                        stages.propose.reaper(),
                         member.readOnly,
-                        stages.voterBudgets,
+                        stages.heap.voters(),
                         member.divergence);
         return new DutyCycle(
                 parts.clock(),
-                new ConsensusIntake(stages.tasks, stages.commit, stages.apply, stages.leader),
+                new ConsensusIntake(stages.tasks, stages.commit, stages.apply, stages.writes.leader()),
                 backlog,
                 clients.intake,
                 Stream.concat(timers.stream(), clients.timers.stream()).toList(),
-                stages.responses,
-                stages.diskSpace,
+                stages.reply.responses(),
+                stages.log.diskSpace(),
                 new CycleOutput(
-                        stages.logQueue, stages.replies, clients.decode.paused(), stages.snapshots, stages.proposals),
+                        stages.log.queue(),
+                        stages.reply.stage(),
+                        clients.decode.paused(),
+                        stages.snapshots,
+                        stages.propose.outstanding()),
                 timer,
                 member == null ? () -> {} : stages.server.ensemble()::roundEnded);
     }
@@ -244,7 +248,7 @@ public final class Pipeline implements AutoCloseable {
      * @throws io.zookit.spi.transport.TransportException if an address cannot be bound
      */
     public void start(ClientAddresses addresses) {
-        logReader.start();
+        stages.log.start();
         stages.snapshots.start();
         timer.start();
         parts.consensus().start(replica, recoveredZxid);
@@ -262,9 +266,9 @@ public final class Pipeline implements AutoCloseable {
         return administration.rewriteSnapshot();
     }
 
-    /** See {@link MemberQueries#submit}. */
+    /** See {@code MemberQueries.submit}. */
     public CompletableFuture<byte[]> query(long serverId, MemberQuery query) {
-        return clients.queries.submit(serverId, query);
+        return clients.operators.queries().submit(serverId, query);
     }
 
     /**
@@ -279,15 +283,15 @@ public final class Pipeline implements AutoCloseable {
             afterPurge.run();
         };
         PurgeJob purge = new PurgeJob(retain, parts.storage(), administration::takeSnapshotToReclaim);
-        clients.jobs.register(MemberQuery.Kind.HISTORY, history);
-        clients.jobs.register(MemberQuery.Kind.PURGE, purge);
-        clients.jobs.register(MemberQuery.Kind.RECLAIM, purge);
+        clients.operators.jobs().register(MemberQuery.Kind.HISTORY, history);
+        clients.operators.jobs().register(MemberQuery.Kind.PURGE, purge);
+        clients.operators.jobs().register(MemberQuery.Kind.RECLAIM, purge);
         return purge;
     }
 
     /** Sets the reloader that authorized clients can invoke. */
     public void reloader(ConfigReloader reloader) {
-        clients.reloads.reloader(reloader);
+        clients.operators.reloads().reloader(reloader);
     }
 
     /**
@@ -320,13 +324,13 @@ public final class Pipeline implements AutoCloseable {
      */
     public Optional<LowerDataLimit> lowerDataLimit(PipelineOptions options) {
         return inspection.callOnStateThread(
-                () -> stages.voterBudgets.lowerLimit(options.limits().sizes().heap()));
+                () -> stages.heap.voters().lowerLimit(options.limits().sizes().heap()));
     }
 
     private void publishClientAddresses() {
         InetSocketAddress secure = port.secure().orElse(null);
         InetSocketAddress plain = port.bound().equals(secure) ? null : port.bound();
-        StatusAttributes.publish(stages.attributes, endpoint(plain), endpoint(secure));
+        StatusAttributes.publish(stages.members.attributes(), endpoint(plain), endpoint(secure));
     }
 
     private static @Nullable Endpoint endpoint(@Nullable InetSocketAddress address) {
@@ -362,7 +366,7 @@ public final class Pipeline implements AutoCloseable {
     private void fail(String where, Throwable cause) {
         closed = true;
         releaseConsensus();
-        stages.logQueue.end();
+        stages.log.queue().end();
         parts.fatal().stop(where, cause);
     }
 
@@ -378,13 +382,15 @@ public final class Pipeline implements AutoCloseable {
 
     /** Sends LEAVE to gateways and other relays, so that they move their sessions to other members, and waits briefly until they have left. */
     public void dismissRelays() {
-        if (closed || stages.server.role().isStandalone() || stages.relays.count() == 0) {
+        if (closed
+                || stages.server.role().isStandalone()
+                || stages.sessions.relays().count() == 0) {
             return;
         }
         CountDownLatch left = new CountDownLatch(1);
         stages.tasks.addAndSchedule(() -> {
             stages.server.role().draining(true);
-            stages.relays.dismissAll(left::countDown);
+            stages.sessions.relays().dismissAll(left::countDown);
         });
         try {
             // A relay that is late moves when its connection closes.
@@ -410,34 +416,15 @@ public final class Pipeline implements AutoCloseable {
         releaseConsensus();
         timer.close();
         administration.close();
-        clients.reloads.close();
-        clients.commandRunner.close();
+        clients.operators.reloads().close();
+        clients.operators.commands().close();
         clients.authenticate.close();
         parts.consensus().close();
-        logReader.close();
+        stages.log.close();
         if (replica instanceof EnsembleReplicaAdapter ensemble) {
             ensemble.stopBookkeeping();
         }
         stages.snapshots.close();
-        clients.jobs.close();
-    }
-
-    /** Stops the server after a disk error or a bug on the log thread, so that nothing later is acknowledged. */
-    private final class StopOnException implements ExceptionHandler<LogEvent> {
-        @Override
-        public void handleEventException(Throwable cause, long sequence, LogEvent event) {
-            logReader.halt();
-            fail("the transaction log", cause);
-        }
-
-        @Override
-        public void handleOnStartException(Throwable cause) {
-            fail("the log thread", cause);
-        }
-
-        @Override
-        public void handleOnShutdownException(Throwable cause) {
-            fail("the log thread", cause);
-        }
+        clients.operators.jobs().close();
     }
 }

@@ -23,18 +23,18 @@ final class StandaloneReplica implements Replica {
     private void begin(Role role, long epoch) {
         stages.server.role().become(role, epoch);
         long nowMillis = stages.server.clock().monotonicMillis();
-        stages.sessions.lead(nowMillis);
-        stages.reaper.begin(nowMillis);
+        stages.sessions.lifecycle().lead(nowMillis);
+        stages.propose.reaper().begin(nowMillis);
     }
 
     @Override
     public void log(long zxid, byte[] record) {
-        stages.logQueue.add(zxid, record);
+        stages.log.queue().add(zxid, record);
     }
 
     @Override
     public void log(long zxid, byte[] bytes, int offset, int length) {
-        stages.logQueue.add(zxid, bytes, offset, length);
+        stages.log.queue().add(zxid, bytes, offset, length);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.zookit.pipeline;
 
-import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.tree.DataTree;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.zookit.pipeline;
 
 import io.zookit.monitoring.Statistics;
-import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.Limits;
-import io.zookit.pipeline.limits.MemoryAccount;
-import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.pipeline.memory.HeapSettings;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 
 /** Creates memory accounts, and stages that use one, for tests that do not depend on the heap. */
 public final class Accounts {

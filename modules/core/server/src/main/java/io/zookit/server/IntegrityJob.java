@@ -6,7 +6,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
 import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.Pipeline;
-import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.thread.Workers;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import java.util.concurrent.CancellationException;

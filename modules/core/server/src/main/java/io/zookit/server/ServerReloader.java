@@ -6,7 +6,7 @@ import io.zookit.kernel.Plugins;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.Machine;
 import io.zookit.pipeline.Pipeline;
-import io.zookit.pipeline.limits.LowerDataLimit;
+import io.zookit.pipeline.memory.LowerDataLimit;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.spi.SettingException;

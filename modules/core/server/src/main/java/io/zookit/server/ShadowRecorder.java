@@ -3,7 +3,7 @@ package io.zookit.server;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.Pipeline;
-import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.thread.Workers;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.ServerBusyException;

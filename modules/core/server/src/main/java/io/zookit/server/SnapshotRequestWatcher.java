@@ -2,7 +2,7 @@ package io.zookit.server;
 
 import io.zookit.model.Zxid;
 import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.thread.Workers;
 import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
 import java.util.function.LongSupplier;

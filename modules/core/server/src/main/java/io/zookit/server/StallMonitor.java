@@ -2,8 +2,8 @@ package io.zookit.server;
 
 import io.zookit.kernel.stall.StallWatchdog;
 import io.zookit.kernel.stall.TaskSample;
-import io.zookit.pipeline.schedule.ConcurrentTaskTracker;
-import io.zookit.pipeline.schedule.RunningTask;
+import io.zookit.pipeline.thread.ConcurrentTaskTracker;
+import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.PluginPages;

@@ -17,7 +17,18 @@ import java.util.stream.Stream;
 final class SourceTree {
     /** The folders of {@code pipeline} that decide what clients get: a server calls them on its threads, the simulator in its one. */
     static final Set<String> REPLICA = Set.of(
-            "connection", "state", "reply", "propose", "ensemble", "session", "prepare", "apply", "role", "cycle");
+            "connection",
+            "state",
+            "stage.reply",
+            "stage.propose",
+            "ensemble",
+            "session",
+            "stage.prepare",
+            "stage.commit",
+            "stage.apply",
+            "role",
+            "digest.comparison",
+            "cycle");
 
     /** Modules without thread, lock, socket, file, clock, random or logger: the same input gives the same output, always. */
     static final Set<String> PURE = Set.of("model", "wire", "tree", "watch", "session", "operation", "zab", "relay");

@@ -6,7 +6,7 @@ import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import io.zookit.model.Zxid;
-import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.thread.Workers;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.world.RandomStream;

@@ -11,8 +11,8 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.auth.OpenExchange;
-import io.zookit.pipeline.limits.ConnectionMemory;
-import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.memory.ConnectionMemory;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.session.Session;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientConnection implements Caller, CommandClient {
     private final int number;
     private final Connection transport;
-    private final ReplyStage replies;
+    private final ConnectionOutput replies;
     private final long acceptedMillis;
     private volatile boolean closed;
 
@@ -84,7 +84,7 @@ public final class ClientConnection implements Caller, CommandClient {
      * @param number the sequence number of the connection on this server
      */
     public ClientConnection(
-            int number, Connection transport, ReplyStage replies, List<Id> identities, long acceptedMillis) {
+            int number, Connection transport, ConnectionOutput replies, List<Id> identities, long acceptedMillis) {
         this.number = number;
         this.transport = transport;
         this.replies = replies;
@@ -249,12 +249,12 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     /** Returns whether the peer is a relay that has not received its last notice. */
-    boolean takesNotices() {
+    public boolean takesNotices() {
         return relay != null && relay.phase() != RelayState.Phase.CLOSED;
     }
 
     /** Ends the notices to a relay. If its replay is unfinished, its requests must not be executed. */
-    void endRelay() {
+    public void endRelay() {
         if (relay != null && relay.close()) {
             abandon();
         }
@@ -279,7 +279,7 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     /** Returns the flags for a notice. */
-    int relayFlags() {
+    public int relayFlags() {
         return (isMovable() ? RelayNotice.MOVABLE : 0)
                 | relay().memberFlags()
                 | (input.extendedMultiRead ? RelayNotice.EXTENDED_MULTI_READ : 0);
@@ -416,16 +416,20 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     /** Returns the responses and events buffered in this cycle, or {@code null} if there are none. */
-    @Nullable
-    JuteWriter output() {
+    public @Nullable JuteWriter output() {
         return output;
     }
 
-    void output(@Nullable JuteWriter writer) {
+    public void output(@Nullable JuteWriter writer) {
         output = writer;
     }
 
     /** Returns the accounting of output that the client has not read, or {@code null} while there is little. */
+    /** Returns whether the client has output that it has not read, or that waits in a backlog. */
+    public boolean hasUnreadOutput() {
+        return unread != null;
+    }
+
     @Nullable
     UnreadOutput unread() {
         return unread;

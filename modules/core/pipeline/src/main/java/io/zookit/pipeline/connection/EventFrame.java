@@ -8,7 +8,7 @@ import io.zookit.wire.Xid;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes each watch event once for all its watchers, who receive either a copy or a reference to an {@link EventPage}. */
-final class EventFrame {
+public final class EventFrame {
     /** The connection state that every event reports. */
     private static final int SYNC_CONNECTED = 3;
 
@@ -20,7 +20,7 @@ final class EventFrame {
     private boolean inPage;
 
     /** Makes an event the current one, and returns the length of its frame. */
-    int select(WatchEventType nextType, String nextPath, long nextZxid) {
+    public int select(WatchEventType nextType, String nextPath, long nextZxid) {
         // The watchers of an event are notified consecutively with the same string, so this comparison is cheap.
         if (nextType != type || nextZxid != zxid || !nextPath.equals(path)) {
             type = nextType;
@@ -33,7 +33,7 @@ final class EventFrame {
     }
 
     /** Appends a copy of the current event. */
-    void copyTo(JuteWriter writer) {
+    public void copyTo(JuteWriter writer) {
         writer.insert(writer.size(), frame);
     }
 

@@ -6,7 +6,7 @@ import io.zookit.pipeline.connection.UnreadOutput.Bytes;
 import io.zookit.pipeline.connection.UnreadOutput.Events;
 import io.zookit.pipeline.connection.UnreadOutput.Segment;
 import io.zookit.pipeline.connection.UnreadOutput.Sent;
-import io.zookit.pipeline.limits.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayNotice;
 import java.nio.ByteBuffer;
@@ -55,7 +55,7 @@ public final class OutboundBufferTracker {
     private final Queue<ClientConnection> drained = new ConcurrentLinkedQueue<>();
     private final JuteWriter events = new JuteWriter(0, LARGE_BYTES);
 
-    OutboundBufferTracker(MemoryAccount memory, LimitListener limits) {
+    public OutboundBufferTracker(MemoryAccount memory, LimitListener limits) {
         this.memory = memory;
         this.limits = limits;
     }
@@ -95,7 +95,7 @@ public final class OutboundBufferTracker {
     // ---- sending
 
     /** Sends a client's buffered output, or appends it to the client's backlog if there is one. */
-    void send(ClientConnection connection, JuteWriter writer) {
+    public void send(ClientConnection connection, JuteWriter writer) {
         if (connection.isClosed()) {
             return;
         }
@@ -116,7 +116,7 @@ public final class OutboundBufferTracker {
     }
 
     /** Appends the current event of {@code frame} to a client's backlog. */
-    void defer(ClientConnection connection, EventFrame frame) {
+    public void defer(ClientConnection connection, EventFrame frame) {
         if (connection.isClosed()) {
             return;
         }
@@ -141,7 +141,7 @@ public final class OutboundBufferTracker {
     }
 
     /** Passes a bounded amount of the backlogs to the transport, one connection after another. */
-    void sendBacklogs() {
+    public void sendBacklogs() {
         long left = BACKLOG_BYTES_PER_CYCLE;
         while (left > 0 && !sendable.isEmpty()) {
             ClientConnection next = sendable.iterator().next();
@@ -196,7 +196,7 @@ public final class OutboundBufferTracker {
     }
 
     /** Closes a connection after its backlog has been sent. Later output is discarded. */
-    void close(ClientConnection connection) {
+    public void close(ClientConnection connection) {
         UnreadOutput output = connection.unread();
         if (output == null || output.backlog.isEmpty()) {
             connection.transport().close();

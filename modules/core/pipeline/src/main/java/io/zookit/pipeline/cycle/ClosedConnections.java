@@ -1,14 +1,14 @@
 package io.zookit.pipeline.cycle;
 
-import io.zookit.pipeline.arrival.AcceptStage;
-import io.zookit.pipeline.arrival.HandshakeTimeouts;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
-import io.zookit.pipeline.limits.MemoryAccount;
-import io.zookit.pipeline.prepare.StartConditions;
-import io.zookit.pipeline.reply.ResponseSequencer;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.stage.accept.AcceptStage;
+import io.zookit.pipeline.stage.accept.HandshakeTimeouts;
+import io.zookit.pipeline.stage.prepare.StartConditions;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ServerContext;
 import java.util.ArrayDeque;
 import java.util.HashMap;

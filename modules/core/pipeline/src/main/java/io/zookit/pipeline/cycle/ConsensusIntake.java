@@ -1,9 +1,9 @@
 package io.zookit.pipeline.cycle;
 
-import io.zookit.pipeline.apply.ApplyStage;
-import io.zookit.pipeline.apply.CommitStage;
-import io.zookit.pipeline.prepare.LeaderRequestHandler;
-import io.zookit.pipeline.schedule.StateTaskQueue;
+import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.commit.CommitStage;
+import io.zookit.pipeline.stage.prepare.LeaderRequestHandler;
+import io.zookit.pipeline.thread.StateTaskQueue;
 
 /** The start of a cycle: takes the events and the commits that the consensus has delivered. */
 public final class ConsensusIntake {

@@ -1,10 +1,10 @@
 package io.zookit.pipeline.cycle;
 
-import io.zookit.pipeline.arrival.PausedConnections;
-import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.log.LogQueue;
 import io.zookit.pipeline.snapshot.Snapshots;
-import io.zookit.pipeline.state.OutstandingProposals;
+import io.zookit.pipeline.stage.decode.PausedConnections;
+import io.zookit.pipeline.stage.log.LogQueue;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 
 /** The end of a cycle: passes its output to the log, the clients and the snapshot, and adjusts the backpressure. */
 public final class CycleOutput {

@@ -1,9 +1,9 @@
 package io.zookit.pipeline.cycle;
 
-import io.zookit.pipeline.log.DiskSpaceMonitor;
-import io.zookit.pipeline.reply.ResponseSequencer;
-import io.zookit.pipeline.schedule.CycleTimer;
-import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.pipeline.thread.CycleTimer;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
 import java.util.List;
 

@@ -1,15 +1,16 @@
 package io.zookit.pipeline.cycle;
 
 import io.zookit.monitoring.FourLetterCommandRunner;
-import io.zookit.pipeline.arrival.DecodeStage;
-import io.zookit.pipeline.arrival.PendingCommand;
-import io.zookit.pipeline.arrival.RequestEvent;
-import io.zookit.pipeline.arrival.RequestRing;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.connection.RequestQueue.Authentication;
 import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.schedule.RequestEvent;
+import io.zookit.pipeline.schedule.RequestRing;
+import io.zookit.pipeline.schedule.RequestScheduler;
 import io.zookit.pipeline.session.SessionTracker;
+import io.zookit.pipeline.stage.decode.DecodeStage;
+import io.zookit.pipeline.stage.decode.PendingCommand;
 import io.zookit.pipeline.state.ServerContext;
 
 /**

@@ -2,13 +2,13 @@ package io.zookit.pipeline.cycle;
 
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
-import io.zookit.pipeline.arrival.PausedConnections;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
-import io.zookit.pipeline.prepare.StartConditions;
-import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.session.SessionTracker;
+import io.zookit.pipeline.stage.decode.PausedConnections;
+import io.zookit.pipeline.stage.prepare.StartConditions;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.Session;
 import java.util.Comparator;
 

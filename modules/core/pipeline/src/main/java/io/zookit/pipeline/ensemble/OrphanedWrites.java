@@ -4,7 +4,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.reply.ResponseSequencer;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

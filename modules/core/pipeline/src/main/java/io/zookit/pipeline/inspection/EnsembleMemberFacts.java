@@ -1,11 +1,11 @@
 package io.zookit.pipeline.inspection;
 
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.pipeline.ensemble.ConfigNodeUpdater;
 import io.zookit.pipeline.ensemble.DigestReports;
 import io.zookit.pipeline.ensemble.MemberAttributes;
 import io.zookit.pipeline.ensemble.StatusAttributes;
-import io.zookit.pipeline.memory.VoterBudgets;
-import io.zookit.pipeline.role.ConfigNodeUpdater;
+import io.zookit.pipeline.memory.monitor.VoterBudgets;
 import io.zookit.pipeline.role.ElectionHistory;
 import io.zookit.pipeline.role.MemberController;
 import io.zookit.pipeline.role.RoleTransitions;

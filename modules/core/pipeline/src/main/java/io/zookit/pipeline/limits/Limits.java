@@ -11,7 +11,7 @@ import java.util.Set;
  * @param requiredSchemes a client's requests are rejected unless it has an identity of one of these schemes; empty
  *     to serve all clients ({@code enforce.auth.schemes})
  * @param enforceQuota whether a write that exceeds a hard quota fails
- * @param largeRequestBytes the length up to which a request may use the reserve of the {@link MemoryAccount}
+ * @param largeRequestBytes the length up to which a request may use the reserve of the {@code MemoryAccount}
  * @param waitMillisMax the longest time that a request may be queued before it is processed, or 0 for no limit
  *     ({@code throttled_op_wait_time})
  * @param staleness determines which requests are dropped as stale ({@code request_throttle_drop_stale})

@@ -1,5 +1,7 @@
 package io.zookit.pipeline.limits;
 
+import io.zookit.pipeline.memory.HeapSettings;
+
 /**
  * The limits on the memory that requests can make the server allocate. Unless stated otherwise, a value of 0 disables
  * a limit.

@@ -1,4 +1,4 @@
-/** Divides the heap among znode data, responses and snapshots, and reports heap usage. */
+/** The account of the memory that clients use, and its limits. */
 @NullMarked
 package io.zookit.pipeline.memory;
 

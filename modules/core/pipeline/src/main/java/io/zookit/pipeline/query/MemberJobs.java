@@ -1,6 +1,6 @@
 package io.zookit.pipeline.query;
 
-import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.MemberQuery;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.zookit.pipeline.query;
 
 import io.zookit.pipeline.ensemble.MemberAttributes;
-import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.state.MemberChannel;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.wire.JuteReader;

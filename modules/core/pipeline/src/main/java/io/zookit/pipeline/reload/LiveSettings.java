@@ -2,8 +2,8 @@ package io.zookit.pipeline.reload;
 
 import io.zookit.model.Id;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ReplyStage;
 import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.spi.auth.IdentityGrant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.zookit.pipeline.role;
 
-import io.zookit.pipeline.schedule.TimedTask;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.thread.TimedTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

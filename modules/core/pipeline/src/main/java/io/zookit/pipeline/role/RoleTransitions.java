@@ -1,13 +1,14 @@
 package io.zookit.pipeline.role;
 
 import io.zookit.monitoring.metrics.Summary;
-import io.zookit.pipeline.apply.ApplyStage;
 import io.zookit.pipeline.ensemble.RequestForwarder;
-import io.zookit.pipeline.prepare.LeaderRequestHandler;
 import io.zookit.pipeline.session.ConnectionRetention;
 import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.prepare.LeaderRequestHandler;
+import io.zookit.pipeline.stage.propose.ContainerReaper;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.state.MemberChannel;
-import io.zookit.pipeline.state.OutstandingProposals;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;

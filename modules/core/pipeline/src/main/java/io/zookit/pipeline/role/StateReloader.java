@@ -1,12 +1,13 @@
 package io.zookit.pipeline.role;
 
 import io.zookit.persistence.Recovery;
-import io.zookit.pipeline.apply.ApplyStage;
-import io.zookit.pipeline.apply.CommitStage;
+import io.zookit.pipeline.ensemble.ConfigNodeUpdater;
 import io.zookit.pipeline.ensemble.RequestForwarder;
 import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.Snapshots;
-import io.zookit.pipeline.state.OutstandingProposals;
+import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.commit.CommitStage;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.session.SessionTable;

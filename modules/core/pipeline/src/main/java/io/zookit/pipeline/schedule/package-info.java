@@ -1,7 +1,4 @@
-/**
- * Thread scheduling. {@link io.zookit.pipeline.schedule.StateExecutor} selects the state thread, and
- * {@link io.zookit.pipeline.schedule.Workers} runs the background jobs.
- */
+/** Carries requests to the state thread, and shares that thread among the connections. */
 @NullMarked
 package io.zookit.pipeline.schedule;
 

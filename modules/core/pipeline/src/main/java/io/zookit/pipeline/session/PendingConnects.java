@@ -1,7 +1,7 @@
 package io.zookit.pipeline.session;
 
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.ReplyStage;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.session.Session;
 import io.zookit.session.SessionPasswords;
 import io.zookit.wire.ConnectRequest;

@@ -2,9 +2,9 @@ package io.zookit.pipeline.session;
 
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RelayState;
-import io.zookit.pipeline.connection.ReplyStage;
-import io.zookit.pipeline.schedule.TimedTask;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice.Kind;
 import java.nio.charset.StandardCharsets;

@@ -3,9 +3,9 @@ package io.zookit.pipeline.setup;
 import io.zookit.monitoring.ServerDescription;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
-import io.zookit.pipeline.limits.HeapSettings;
 import io.zookit.pipeline.limits.Limits;
-import io.zookit.pipeline.limits.MemoryLimits;
+import io.zookit.pipeline.memory.HeapSettings;
+import io.zookit.pipeline.memory.MemoryLimits;
 import java.util.Set;
 
 /**

@@ -3,7 +3,7 @@ package io.zookit.pipeline.setup;
 import io.zookit.integrity.DataRepair;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.persistence.RecoveryProgress;
-import io.zookit.pipeline.schedule.Workers;
+import io.zookit.pipeline.thread.Workers;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;

@@ -3,7 +3,7 @@ package io.zookit.pipeline.state;
 import io.zookit.model.Txn;
 
 /** Estimates the heap of a transaction between its proposal and its application. */
-final class TxnBytes {
+public final class TxnBytes {
 
     /** The heap of one change: its part of the transaction, its entries in the pending tree and its outcome. */
     private static final int CHANGE_BYTES = 400;
@@ -17,7 +17,7 @@ final class TxnBytes {
      *
      * @param ephemerals the number of znodes that the transaction deletes by closing their session
      */
-    static long of(Txn txn, int recordBytes, int ephemerals) {
+    public static long of(Txn txn, int recordBytes, int ephemerals) {
         return 2L * recordBytes + objectBytes(txn) + (long) CHANGE_BYTES * ephemerals;
     }
 

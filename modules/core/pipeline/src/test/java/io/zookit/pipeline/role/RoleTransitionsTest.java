@@ -18,6 +18,7 @@ import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.session.ConnectionRetention;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
+import io.zookit.pipeline.stage.propose.ContainerReaper;
 import io.zookit.pipeline.state.MoveRecords;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.JuteWriter;

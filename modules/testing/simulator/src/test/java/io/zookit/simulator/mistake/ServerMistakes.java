@@ -57,7 +57,7 @@ final class ServerMistakes {
                             new Edit(
                                     PIPELINE,
                                     "EnsembleReplicaAdapter",
-                                    "this.loggedZxid = stages.proposals.lastZxid();\n        stages.snapshots.suspend();",
+                                    "this.loggedZxid = stages.propose.outstanding().lastZxid();\n        stages.snapshots.suspend();",
                                     ""),
                             new Edit(
                                     PIPELINE,

@@ -1,7 +1,0 @@
-package io.zookit.pipeline.arrival;
-
-import io.zookit.monitoring.words.FourLetterCommand;
-import io.zookit.pipeline.connection.ClientConnection;
-
-/** A pending four-letter command and the connection that sent it. Nothing else is read from that connection. */
-public record PendingCommand(ClientConnection connection, FourLetterCommand command) {}

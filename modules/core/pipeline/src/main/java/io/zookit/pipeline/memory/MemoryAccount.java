@@ -1,0 +1,427 @@
+package io.zookit.pipeline.memory;
+
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.spi.MemoryBudget;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Accounts for the heap of a server, and derives all limits on client memory from what is still free.
+ *
+ * <p>The data, the watches and the connections with their identities are <em>resident</em>: they stay until a client
+ * removes them. They share the pool of the {@link MemoryBudget}. The rest of the pool and the request reserve are
+ * <em>free</em>, and are shared by three kinds of buffers: requests,
+ * proposals and output. Each kind has its own limit, because a request can be released only if there is memory for its
+ * proposal and its response. Plugins charge what they hold on behalf of clients, which reduces the free memory.
+ *
+ * <p>The methods for connections, for plugins and for admitting requests are thread-safe. All others are used only by the state
+ * thread.
+ */
+public final class MemoryAccount {
+
+    /** The heap of an idle connection, including the state of the transport. */
+    public static final int CONNECTION_BYTES = 2_048;
+
+    /** A request up to this length is always admitted if it is the only one of its connection. */
+    private static final int TINY_REQUEST_BYTES = 256;
+
+    /** Identities and credentials up to this size are always admitted. */
+    private static final int ORDINARY_IDENTITY_BYTES = 4_096;
+
+    private static final int PROPOSAL_BYTES_MIN = 1 << 20;
+
+    /** The number of copies of a write that a member holds at once while it receives, forwards, logs and applies that write. */
+    private static final int WRITE_COPIES = 3;
+
+    /** The free memory that a write needs, as a multiple of its length. Large arrays fragment the heap, because they are not moved. */
+    private static final int WRITE_MEMORY_FACTOR = WRITE_COPIES + 2;
+
+    /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
+    private static final int FRAME_BYTES_MIN = 2 << 20;
+
+    /** The number of members that are assumed to forward a write at the same time. */
+    private static final int CONCURRENT_WRITERS = 8;
+
+    /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
+    private static final long RESPONSE_BYTES_MAX = 1L << 30;
+
+    /** The kinds of proposals. Each can use memory that the kinds before it cannot. */
+    public enum Priority {
+        /** A write behind other requests of its connection. */
+        PIPELINED(1),
+        /** The only request of its connection. */
+        SINGLE(2),
+        /** The expiry of a session, or the deletion of a container or TTL znode. */
+        REMOVAL(3);
+
+        private final int limitFactor;
+
+        Priority(int limitFactor) {
+            this.limitFactor = limitFactor;
+        }
+    }
+
+    private final AtomicLong connections = new AtomicLong();
+    private final AtomicLong connectionBytes = new AtomicLong();
+    private final AtomicLong chargedRequestBytes = new AtomicLong();
+    private final AtomicLong releasedRequestBytes = new AtomicLong();
+    private final AtomicLong inputBytes = new AtomicLong();
+    private final AtomicLong pluginBytes = new AtomicLong();
+    private long identityBytes;
+    private long forwardedBytes;
+    private long proposalBytes;
+    private long outputBytes;
+    private long dataBytes;
+    private long watchBytes;
+    private long largeWriteBytes;
+
+    private volatile long backlogBytes;
+    private volatile MemoryLimits limits;
+    private volatile long connectionBytesMax;
+    private volatile long requestBytesMax;
+    private volatile long pluginBytesMax;
+    private volatile long backlogBytesMax;
+    private volatile long freeBytes;
+    private volatile long bytesForOneRequest;
+    private long outputBytesMax;
+
+    public MemoryAccount(MemoryLimits limits) {
+        this.limits = limits;
+        divide();
+    }
+
+    /** Replaces the configured limits. Memory that is above a new limit is released in the ordinary way. */
+    public void limits(MemoryLimits replacement) {
+        limits = replacement;
+        divide();
+    }
+
+    /** Records the current size of the data and the watches, and recalculates the limits. */
+    public void update(long data, long watches) {
+        dataBytes = data;
+        watchBytes = watches;
+        divide();
+    }
+
+    private void divide() {
+        MemoryLimits now = limits;
+        MemoryBudget budget = now.budget();
+        long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
+        long input = inputBytes.get();
+        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - lastingClientBytes() - input;
+        long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
+        backlogBytesMax =
+                (available - budget.requestReserveBytes() - usedBytes - WRITE_MEMORY_FACTOR * largeWriteBytes) / 8 * 7;
+        available = Math.max(floor, available) - forwardedBytes - backlogBytes;
+        freeBytes = Math.max(floor / 2, available - pluginBytes.get());
+        // The input is added back here, because a transport thread may have released it by the time it checks its next
+        // frame.
+        bytesForOneRequest = freeBytes + input + budget.replicationBytes();
+        pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
+        connectionBytesMax = Math.max(budget.clientReserveBytes(), clientBytesMax() - watchBytes - identityBytes);
+        requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
+        outputBytesMax = now.scalesOutput() ? Math.min(now.outputBytes(), freeBytes / 3) : now.outputBytes();
+    }
+
+    private long clientBytesMax() {
+        MemoryBudget budget = limits.budget();
+        return Math.max(0, budget.poolBytes() - dataBytes) + budget.clientReserveBytes();
+    }
+
+    public MemoryBudget budget() {
+        return limits.budget();
+    }
+
+    /** Returns the memory that the data and the connections leave for all watches. */
+    public long watchBytesMax() {
+        return Math.max(budget().clientReserveBytes() / 2, clientBytesMax() - connectionBytes.get() - identityBytes);
+    }
+
+    /** Returns the memory that is not resident. Thread-safe. */
+    public long freeBytes() {
+        return freeBytes;
+    }
+
+    /** Returns the memory of the watches and the connections. */
+    public long residentClientBytes() {
+        return lastingClientBytes() + inputBytes.get();
+    }
+
+    private long lastingClientBytes() {
+        return watchBytes + connectionBytes.get() + identityBytes;
+    }
+
+    /** Returns by how much the watches and connections exceed what the data leaves; 0 or less if they fit. */
+    public long residentExcessBytes() {
+        return lastingClientBytes() - clientBytesMax();
+    }
+
+    /** Returns all memory that is charged to clients. */
+    public long clientBytes() {
+        return residentClientBytes() + requestBytes() + forwardedBytes + proposalBytes + outputBytes + backlogBytes;
+    }
+
+    /** Returns the charges that exist only while requests are in progress. They are 0 on an idle server. */
+    public Map<String, Long> transientCharges() {
+        return new TreeMap<>(Map.of(
+                "input",
+                inputBytes.get(),
+                "requests",
+                requestBytes(),
+                "forwarded",
+                forwardedBytes,
+                "backlog",
+                backlogBytes,
+                "proposals",
+                proposalBytes,
+                "output",
+                outputBytes));
+    }
+
+    /** Returns the memory of the data and of all clients. */
+    public long accountedBytes() {
+        return dataBytes + clientBytes() + pluginBytes.get();
+    }
+
+    /** Returns the heap that a snapshot in progress may retain. */
+    public long snapshotBytesMax() {
+        return freeBytes / 3;
+    }
+
+    /** Returns the heap that cached responses may take. */
+    public long cacheBytesMax() {
+        return freeBytes / 16;
+    }
+
+    // ---- connections
+
+    /**
+     * Charges a new connection, until its socket is closed. Returns false, without charging it, if it does not fit.
+     *
+     * @param descriptorsMax the file descriptors for all connections
+     */
+    public boolean openConnection(long descriptorsMax) {
+        long bytes = connectionBytes.addAndGet(CONNECTION_BYTES);
+        if (connections.incrementAndGet() > descriptorsMax || bytes > connectionBytesMax) {
+            closeConnection();
+            return false;
+        }
+        return true;
+    }
+
+    /** Releases the charge of {@link #openConnection}. */
+    public void closeConnection() {
+        connections.decrementAndGet();
+        connectionBytes.addAndGet(-CONNECTION_BYTES);
+    }
+
+    /** Sets the heap that a connection's transport needs in addition, as for TLS. Returns whether all connections still fit. */
+    public boolean chargeTransport(ConnectionMemory owner, int bytes) {
+        long total = connectionBytes.addAndGet((long) bytes - owner.transportBytes);
+        owner.transportBytes = bytes;
+        return bytes == 0 || total <= connectionBytesMax;
+    }
+
+    /** Charges the current size of a connection's identities. Returns false, without a change, if they do not fit. */
+    public boolean chargeIdentities(ConnectionMemory owner, long bytes) {
+        long more = bytes - owner.identityBytes;
+        if (more > 0 && bytes > ORDINARY_IDENTITY_BYTES && identityBytes + more > freeBytes / 8) {
+            return false;
+        }
+        identityBytes += more;
+        owner.identityBytes = bytes;
+        return true;
+    }
+
+    /** Charges the heap in which the transport keeps a connection's undecoded input. Call only on its transport thread. */
+    public void chargeInput(ConnectionMemory owner, int bytes) {
+        if (bytes != owner.inputBytes) {
+            inputBytes.addAndGet((long) bytes - owner.inputBytes);
+            owner.inputBytes = bytes;
+        }
+    }
+
+    // ---- plugins
+
+    /** Charges memory that a plugin is about to hold. Returns false, without a change, if it does not fit. */
+    public boolean tryChargePlugin(long bytes) {
+        if (pluginBytes.addAndGet(bytes) > pluginBytesMax && bytes > ORDINARY_IDENTITY_BYTES) {
+            chargePlugin(-bytes);
+            return false;
+        }
+        return true;
+    }
+
+    /** Charges memory that a plugin holds, or releases it if the number is negative. */
+    public void chargePlugin(long bytes) {
+        pluginBytes.addAndGet(bytes);
+    }
+
+    // ---- requests
+
+    /** Returns the length of the largest frame that the server can process now. */
+    public long frameBytesMax() {
+        return Math.max(
+                FRAME_BYTES_MIN, Math.min(bytesForOneRequest / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
+    }
+
+    /** Returns whether a heap might not hold writes of this length from all members of an ensemble at once. */
+    public boolean isLargeWrite(int length) {
+        return length > FRAME_BYTES_MIN && length > frameBytesMax() / CONCURRENT_WRITERS;
+    }
+
+    /** Returns whether a frame still fits together with the objects into which it expands, such as the operations of a multi. */
+    public boolean fitsDecoded(int length, long objectBytes) {
+        return length <= FRAME_BYTES_MIN || (long) WRITE_COPIES * length + objectBytes <= bytesForOneRequest;
+    }
+
+    /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */
+    public long arrivingBytesMax() {
+        return Math.min(budget().inputBufferBytes() / 3, freeBytes / 4);
+    }
+
+    /**
+     * Returns whether a connection may decode a request. A connection may use as much as is still unused, so a single
+     * one gets half of the limit, and the largest consumers are paused first.
+     *
+     * @param length the length of the request on the wire
+     * @param promisedBytes memory that is not charged yet, but is to be treated as used
+     */
+    public boolean admitsRequest(ConnectionMemory owner, int length, long promisedBytes) {
+        long own = owner.requestBytes();
+        long unused = requestBytesMax - requestBytes() - promisedBytes;
+        if (own < unused) {
+            return true;
+        }
+        return own == 0
+                && (length <= TINY_REQUEST_BYTES
+                        || (length <= limits.smallRequestBytes() && -unused < requestBytesMax));
+    }
+
+    /** Charges the memory of a request. Call only on the transport thread of its connection. */
+    public void chargeRequest(ConnectionMemory owner, long bytes) {
+        addAsOnlyWriter(owner.chargedBytes, bytes);
+        chargedRequestBytes.addAndGet(bytes);
+    }
+
+    /** Releases the memory of a request. Call only on the state thread. */
+    public void releaseRequest(ConnectionMemory owner, long bytes) {
+        addAsOnlyWriter(owner.releasedBytes, bytes);
+        addAsOnlyWriter(releasedRequestBytes, bytes);
+    }
+
+    private static void addAsOnlyWriter(AtomicLong total, long bytes) {
+        total.setRelease(total.getPlain() + bytes);
+    }
+
+    private long requestBytes() {
+        return chargedRequestBytes.get() - releasedRequestBytes.get();
+    }
+
+    /** Charges the memory of a learner's request at the leader, or releases it if the number is negative. */
+    public void chargeForwarded(long bytes) {
+        forwardedBytes += bytes;
+    }
+
+    /**
+     * Returns whether the leader can queue a learner's request. Such requests may take half of the free memory.
+     *
+     * @param pipelined whether its session has a large request in the queue; a reserve is left for the other sessions
+     */
+    public boolean admitsForwarded(long bytes, boolean pipelined) {
+        divide();
+        return forwardedBytes + bytes <= (pipelined ? freeBytes / 4 * 3 : freeBytes);
+    }
+
+    // ---- proposals
+
+    /**
+     * Sets the heap of the transactions that a leader queues for paused members beyond the replication buffers. They may take
+     * seven eighths of the unused part of the pool. Called by the consensus, from one thread at a time.
+     *
+     * @return false, without a change, if the amount does not fit and is not a decrease
+     */
+    public boolean reserveBacklog(long bytes) {
+        if (bytes >= backlogBytes && bytes > Math.max(0, backlogBytesMax)) {
+            return false;
+        }
+        backlogBytes = bytes;
+        return true;
+    }
+
+    /** Keeps the backlog out of the memory that a write of this length needs; 0 if no large write is expected. */
+    public void expectLargeWrite(int length) {
+        if (length != largeWriteBytes) {
+            largeWriteBytes = length;
+            divide();
+        }
+    }
+
+    /** Returns whether the consensus has yet to shrink the backlog. */
+    public boolean hasExcessBacklog() {
+        return backlogBytes > Math.max(0, backlogBytesMax);
+    }
+
+    /** Returns the length of the largest write that this leader can take from a learner now. */
+    public long forwardedBytesMax() {
+        return Math.max(FRAME_BYTES_MIN, (freeBytes + budget().replicationBytes()) / WRITE_MEMORY_FACTOR);
+    }
+
+    /** Charges the memory of a transaction that is not applied yet, or releases it if the number is negative. */
+    public void chargeProposal(long bytes) {
+        proposalBytes += bytes;
+    }
+
+    /** Returns whether there is memory for another proposal. */
+    public boolean admitsProposal(Priority priority) {
+        return proposalBytes / priority.limitFactor < Math.max(PROPOSAL_BYTES_MIN, requestBytesMax);
+    }
+
+    // ---- output
+
+    /** Charges the memory of responses or events, or releases it if the number is negative. */
+    public void chargeOutput(long bytes) {
+        outputBytes += bytes;
+    }
+
+    /** Returns the memory of unread responses and events, including reservations. */
+    public long outputBytes() {
+        return outputBytes;
+    }
+
+    /** Returns whether the output has reached its limit, so that the clients that hold it must read first. */
+    public boolean isOutputFull() {
+        return outputBytes >= outputBytesMax;
+    }
+
+    /** Returns whether a large response may be built now. One that exceeds the limit waits until little else is held. */
+    public boolean admitsResponse(long bytes) {
+        return outputBytes + bytes <= outputBytesMax || outputBytes <= outputBytesMax / 8;
+    }
+
+    /**
+     * Returns the size of the largest response.
+     *
+     * @param divisible whether the client can split the request, in which case the limit for all output applies
+     */
+    public long responseBytesMax(boolean divisible) {
+        return Math.min(RESPONSE_BYTES_MAX, divisible ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 8 * 5));
+    }
+
+    /**
+     * Returns how much more output fits before connections must be closed; negative if that point has been passed.
+     * Output grows beyond its limit through events and small responses, which cannot always wait.
+     */
+    public long outputHeadroomBytes() {
+        return Math.max(Math.min(outputBytesMax, Long.MAX_VALUE / 2) / 2 * 3, freeBytes / 3 * 2) - outputBytes;
+    }
+
+    /** Adds the metrics of client memory. */
+    public void writeTo(Measurements measurements) {
+        measurements.put("client_memory_bytes", clientBytes());
+        measurements.put("plugin_memory_bytes", pluginBytes.get());
+        measurements.put(
+                "request_memory_bytes", requestBytes() + forwardedBytes + proposalBytes + outputBytes + backlogBytes);
+    }
+}

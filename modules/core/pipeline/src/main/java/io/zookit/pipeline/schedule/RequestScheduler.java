@@ -1,0 +1,98 @@
+package io.zookit.pipeline.schedule;
+
+import io.zookit.operation.Request;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.spi.ServerClock;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Shares the state thread among the connections. It gives short <em>turns</em> to the connections in the order of the
+ * {@link RunQueue}, charges each for the time that its turn took, and stops when the time for one cycle is used up.
+ * The cost of a request is measured instead of estimated, so every kind of work counts.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class RequestScheduler {
+
+    private static final long CYCLE_NANOS = 2_000_000;
+    private static final long TURN_NANOS = 200_000;
+    private static final int TURN_REQUESTS_MAX = 128;
+
+    /** The number of simple requests after which the clock is read. After any other request it is always read. */
+    private static final int CLOCK_INTERVAL = 16;
+
+    /** What the scheduler needs from the PREPARE stage. */
+    public interface Starter {
+        /** Starts the oldest request of a connection. Returns false if it has to wait, or if there is none. */
+        boolean startNext(ClientConnection connection);
+
+        /** Wakes the connections that have waited for a leader, if there is one now. */
+        void wakeAfterElection();
+
+        /** Wakes one connection whose resource has become available, and returns whether there was one. */
+        boolean wakeNext();
+    }
+
+    private final RunQueue runQueue;
+    private final Starter prepare;
+    private final ServerClock clock;
+
+    public RequestScheduler(RunQueue runQueue, Starter prepare, ServerClock clock) {
+        this.runQueue = runQueue;
+        this.prepare = prepare;
+        this.clock = clock;
+    }
+
+    /**
+     * Starts requests until all have to wait or the time is used up.
+     *
+     * @param emptied called for a closed connection when its last request has started
+     */
+    public void run(Consumer<ClientConnection> emptied) {
+        prepare.wakeAfterElection();
+        if (!hasWork()) {
+            return;
+        }
+        long nowNanos = clock.monotonicNanos();
+        long endNanos = nowNanos + CYCLE_NANOS;
+        do {
+            ClientConnection next = Objects.requireNonNull(runQueue.beginTurn(), "next");
+            long startNanos = nowNanos;
+            boolean interrupted = turn(next, startNanos + TURN_NANOS);
+            nowNanos = clock.monotonicNanos();
+            runQueue.endTurn(next, nowNanos - startNanos);
+            if (interrupted) {
+                runQueue.wake(next);
+            }
+            if (next.isClosed() && next.queue().isEmpty()) {
+                emptied.accept(next);
+            }
+        } while (nowNanos < endNanos && hasWork());
+    }
+
+    /** Returns whether a connection is runnable, after waking those whose resources have become available. */
+    public boolean hasWork() {
+        boolean woken = prepare.wakeNext();
+        while (woken && runQueue.isEmpty()) {
+            woken = prepare.wakeNext();
+        }
+        return !runQueue.isEmpty();
+    }
+
+    /** Starts requests of one connection. Returns false if its next request has to wait, or if it has none. */
+    private boolean turn(ClientConnection connection, long endNanos) {
+        for (int count = 1; count <= TURN_REQUESTS_MAX; count++) {
+            Request request = connection.queue().first();
+            if (!prepare.startNext(connection)) {
+                return false;
+            }
+            boolean simple = request != null && request.isSimple();
+            if ((!simple || count % CLOCK_INTERVAL == 0) && clock.monotonicNanos() >= endNanos) {
+                break;
+            }
+        }
+        return true;
+    }
+}

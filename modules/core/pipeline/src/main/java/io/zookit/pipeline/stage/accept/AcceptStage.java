@@ -1,0 +1,348 @@
+package io.zookit.pipeline.stage.accept;
+
+import io.zookit.model.Id;
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.connection.Admission;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ConnectionInput.Phase;
+import io.zookit.pipeline.limits.GatewayTrust;
+import io.zookit.pipeline.limits.PerAddressConnectionLimiter;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.pipeline.stage.decode.DecodeStage;
+import io.zookit.pipeline.stage.reply.ReplyStage;
+import io.zookit.pipeline.thread.ConcurrentTaskTracker;
+import io.zookit.pipeline.thread.RunningTask;
+import io.zookit.pipeline.thread.StateExecutor;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.auth.AuthScheme;
+import io.zookit.spi.auth.IdentityGrant;
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.spi.transport.Connection;
+import io.zookit.spi.transport.ConnectionHandler;
+import io.zookit.spi.transport.PeerFacts;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ACCEPT stage. Accepts connections within the connection limits, and reports closed connections to the state
+ * thread. Runs on transport threads.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ */
+public final class AcceptStage implements ConnectionHandler {
+    private final DecodeStage decode;
+    private final ReplyStage replies;
+    private final StateExecutor executor;
+    private final List<AuthScheme> schemes;
+    private final List<IdentityGrant> grants;
+    private final ServerClock clock;
+    private volatile int connectionsMax;
+    private final long descriptorsMax;
+    private final MemoryAccount memory;
+    private final LimitListener limits;
+
+    private final ConcurrentTaskTracker pluginCalls = new ConcurrentTaskTracker("new connections");
+    private final PerAddressConnectionLimiter perAddress;
+    private volatile GatewayTrust gateways;
+
+    /** The number of open connections with a forwarded client, by the address of their gateway. */
+    private final Map<InetAddress, Integer> forwardedCounts = new ConcurrentHashMap<>();
+
+    private final AtomicInteger total = new AtomicInteger();
+    private final AtomicInteger accepts = new AtomicInteger();
+    private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
+    private final Queue<ClientConnection> accepted = new ConcurrentLinkedQueue<>();
+    private final Queue<ClientConnection> closedConnections = new ConcurrentLinkedQueue<>();
+    /**
+     * The initial identities of the most recently accepted connection. The list is reused if the next connection has
+     * the same identities, as connections from one host often do.
+     */
+    private volatile List<Id> lastIdentities = List.of();
+
+    public AcceptStage(
+            DecodeStage decode,
+            ReplyStage replies,
+            StateExecutor executor,
+            List<AuthScheme> schemes,
+            List<IdentityGrant> grants,
+            ServerClock clock,
+            PipelineOptions options,
+            MemoryAccount memory,
+            LimitListener limits) {
+        this.decode = decode;
+        this.replies = replies;
+        this.executor = executor;
+        this.schemes = List.copyOf(schemes);
+        this.grants = List.copyOf(grants);
+        this.clock = clock;
+        this.connectionsMax = options.connectionsMax();
+        this.perAddress = new PerAddressConnectionLimiter(options.connectionsPerAddressMax());
+        this.descriptorsMax = options.description().machine().clientDescriptorsMax();
+        this.gateways = options.limits().gateways();
+        this.memory = memory;
+        this.limits = limits;
+    }
+
+    /** Replaces the connection limits and the trusted gateways. Closes only the connections of gateways that lose their trust. */
+    public void reload(PipelineOptions options) {
+        connectionsMax = options.connectionsMax();
+        perAddress.max(options.connectionsPerAddressMax());
+        gateways = options.limits().gateways();
+        for (ClientConnection client : connections) {
+            if (client.input().admission() instanceof Receiver receiver && receiver.trustRefusal() != null) {
+                replies.disconnect(client);
+            }
+        }
+    }
+
+    /** Returns the queue of accepted connections that the state thread has not yet processed. */
+    public Queue<ClientConnection> accepted() {
+        return accepted;
+    }
+
+    /** Returns the queue of closed connections that the state thread has not yet processed. */
+    public Queue<ClientConnection> closedConnections() {
+        return closedConnections;
+    }
+
+    /** Returns all connections. The set can be iterated while connections open and close. */
+    public Set<ClientConnection> connections() {
+        return connections;
+    }
+
+    /** Returns the running plugin calls that determine the initial identities of connections, for stall detection. */
+    public List<RunningTask> runningPluginCalls() {
+        return pluginCalls.runningTasks();
+    }
+
+    /** Returns the number of open connections, excluding those that the server has closed. */
+    public int count() {
+        return total.get();
+    }
+
+    @Override
+    public ByteReceiver opened(Connection connection) {
+        InetAddress address = connection.peer().remoteAddress().getAddress();
+        boolean counted = perAddress.tryAcquire(address);
+        // A gateway moves many sessions at once. Its connections are counted when they have named their clients.
+        Limit excess = counted || mayBeGateway(connection.peer()) ? admit() : Limit.CONNECTIONS_PER_ADDRESS;
+        if (excess != null) {
+            if (counted) {
+                perAddress.gone(address, false);
+            }
+            limits.exceeded(
+                    excess,
+                    () -> connection.peer().remoteAddress() + " refused: the number of connections "
+                            + (excess == Limit.CONNECTIONS_PER_ADDRESS ? "from this address " : "")
+                            + (excess == Limit.CONNECTION_RESOURCES
+                                    ? "is at the limit that the heap and the file descriptors (ulimit -n) allow"
+                                    : "is at the limit"));
+            connection.close();
+            return Refused.INSTANCE;
+        }
+        CountedConnection placed = new CountedConnection(connection, perAddress, counted ? address : null, total);
+        ClientConnection client = new ClientConnection(
+                accepts.incrementAndGet(),
+                placed,
+                replies,
+                pluginCalls.during(() -> initialIdentities(connection.peer())),
+                clock.monotonicMillis());
+        Receiver receiver = new Receiver(client, placed, address);
+        client.input().admission(receiver);
+        connections.add(client);
+        accepted.add(client);
+        // Schedule a cycle so that the state thread starts enforcing the handshake timeout. A client that sends nothing
+        // would not trigger a cycle by itself.
+        executor.schedule();
+        return receiver;
+    }
+
+    @Override
+    public void batchEnded() {
+        executor.runInline();
+    }
+
+    /** Certificates are not available yet, so a gateway that is trusted by certificate is recognized by its other connections. */
+    private boolean mayBeGateway(PeerFacts peer) {
+        return !gateways.trusted().isEmpty()
+                && (forwardedCounts.containsKey(peer.remoteAddress().getAddress())
+                        || pluginCalls.during(() -> gateways.trusts(initialIdentities(peer), schemes)));
+    }
+
+    /** Counts a new connection. Returns the limit that rejects it, or {@code null} if it is admitted. */
+    private @Nullable Limit admit() {
+        boolean tooMany = total.incrementAndGet() > connectionsMax && connectionsMax > 0;
+        if (tooMany || !memory.openConnection(descriptorsMax)) {
+            total.decrementAndGet();
+            return tooMany ? Limit.CONNECTIONS : Limit.CONNECTION_RESOURCES;
+        }
+        return null;
+    }
+
+    private List<Id> initialIdentities(PeerFacts peer) {
+        List<Id> identities = new ArrayList<>(1);
+        for (AuthScheme scheme : schemes) {
+            for (String id : scheme.initialIdentities(peer)) {
+                identities.add(new Id(scheme.scheme(), id));
+            }
+        }
+        List<Id> known = List.copyOf(identities);
+        for (IdentityGrant grant : grants) {
+            identities.addAll(grant.grant(known));
+        }
+        List<Id> last = lastIdentities;
+        if (identities.equals(last)) {
+            return last;
+        }
+        List<Id> made = List.copyOf(identities);
+        lastIdentities = made;
+        return made;
+    }
+
+    /** Receives the transport's callbacks for an accepted connection. */
+    private final class Receiver implements ByteReceiver, Admission {
+        private final ClientConnection client;
+        private final CountedConnection placed;
+        private final InetAddress address;
+        private boolean hasReceived;
+
+        /** The peer's own identities, once it has tried to forward a client. */
+        private volatile @Nullable List<Id> gatewayIdentities;
+
+        Receiver(ClientConnection client, CountedConnection placed, InetAddress address) {
+            this.client = client;
+            this.placed = placed;
+            this.address = address;
+        }
+
+        @Override
+        public boolean received(ByteBuffer bytes) {
+            if (!hasReceived) {
+                hasReceived = true;
+                if (!memory.chargeTransport(client.memory(), placed.extraHeapBytes())) {
+                    client.input().phase(Phase.ENDED);
+                    client.closeDeliberately(
+                            refuse(Limit.CONNECTION_RESOURCES, "the heap has no room for another TLS connection"));
+                    return false;
+                }
+                PeerFacts peer = placed.peer();
+                if (!peer.certificates().isEmpty()) {
+                    client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
+                }
+            }
+            boolean more = decode.received(client, bytes);
+            // A direct buffer is outside the heap. A buffer on the heap grows in steps, so it has spare capacity.
+            memory.chargeInput(
+                    client.memory(), bytes.isDirect() ? 0 : (int) Math.min(bytes.capacity(), 2L * bytes.remaining()));
+            return more;
+        }
+
+        @Override
+        public @Nullable String admitDirect() {
+            return countFor(address);
+        }
+
+        @Override
+        public @Nullable String admitForwarded(byte[] clientAddress, int port, List<byte[]> certificates) {
+            if (placed.isForwarded()) {
+                return null;
+            }
+            // Set before the check, so that a concurrent reload cannot miss this connection.
+            gatewayIdentities = client.identities();
+            String refusal = trustRefusal();
+            if (refusal != null) {
+                return refusal;
+            }
+            PeerFacts gateway = placed.peer();
+            if (gateways.certificateRequired() && !gateway.certificates().isEmpty() && certificates.isEmpty()) {
+                return refuse(
+                        Limit.GATEWAY_TRUST, "the gateway's client has no certificate, but ssl.clientAuth is need");
+            }
+            PeerFacts peer;
+            try {
+                peer = ForwardedPeer.decode(gateway, clientAddress, port, certificates);
+            } catch (IllegalArgumentException invalid) {
+                return refuse(Limit.GATEWAY_TRUST, "the forwarded client is invalid: " + invalid.getMessage());
+            }
+            refusal = countFor(peer.remoteAddress().getAddress());
+            if (refusal == null) {
+                placed.forward(peer);
+                forwardedCounts.merge(address, 1, Integer::sum);
+                client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
+            }
+            return refusal;
+        }
+
+        /** Logs and returns a reason if the peer is a gateway that is not trusted. Thread-safe. */
+        @Nullable
+        String trustRefusal() {
+            List<Id> identities = gatewayIdentities;
+            return identities == null || gateways.trusts(identities, schemes)
+                    ? null
+                    : refuse(
+                            Limit.GATEWAY_TRUST,
+                            "the gateway at " + address.getHostAddress()
+                                    + " is not trusted; add its address or certificate to gateway.trusted.N on every member");
+        }
+
+        private @Nullable String countFor(InetAddress source) {
+            return placed.countFor(source)
+                    ? null
+                    : refuse(
+                            Limit.CONNECTIONS_PER_ADDRESS,
+                            "the number of connections from " + source.getHostAddress() + " is at the limit");
+        }
+
+        private String refuse(Limit limit, String reason) {
+            limits.exceeded(limit, () -> placed.peer().remoteAddress() + " refused: " + reason);
+            return reason;
+        }
+
+        @Override
+        public void taken() {
+            replies.unread().markDrained(client);
+            executor.schedule();
+        }
+
+        @Override
+        public void closed() {
+            client.markClosed();
+            decode.paused().closed(client);
+            memory.closeConnection();
+            memory.chargeTransport(client.memory(), 0);
+            memory.chargeInput(client.memory(), 0);
+            placed.gone();
+            if (placed.isForwarded()) {
+                forwardedCounts.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
+            }
+            // In this order, a role change finds the connection in at least one of the two.
+            closedConnections.add(client);
+            connections.remove(client);
+            executor.schedule();
+        }
+    }
+
+    /** Ignores the transport's callbacks for a rejected connection. */
+    private enum Refused implements ByteReceiver {
+        INSTANCE;
+
+        @Override
+        public boolean received(ByteBuffer bytes) {
+            return false;
+        }
+
+        @Override
+        public void closed() {}
+    }
+}

@@ -1,0 +1,242 @@
+package io.zookit.pipeline.stage.accept;
+
+import io.zookit.persistence.JobRunner;
+import io.zookit.pipeline.setup.ClientAddresses;
+import io.zookit.pipeline.thread.Workers;
+import io.zookit.spi.transport.ConnectionHandler;
+import io.zookit.spi.transport.Transport;
+import io.zookit.spi.transport.TransportException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages the addresses on which the server listens for clients. A reconfiguration can change the address at any time,
+ * even before the server listens. Binding and name resolution can block, so a temporary worker performs the change.
+ */
+public final class ClientPort implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
+    /**
+     * The delay before retrying a failed bind. The failure may be temporary: another process may still hold the port,
+     * or another machine may still hold the IP address.
+     */
+    private static final long RETRY_MILLIS = 5_000;
+    /**
+     * The maximum retry delay when the new address differs from the current address only in its host. Such retries back
+     * off because the transport may have to release the current port during each attempt.
+     */
+    private static final long SAME_PORT_RETRY_MILLIS_MAX = 60_000;
+
+    private final Transport transport;
+    private final Workers workers;
+    private volatile InetSocketAddress bound = InetSocketAddress.createUnresolved("none", 0);
+    private volatile Optional<InetSocketAddress> secure = Optional.empty();
+
+    // Guarded by this.
+    private @Nullable String wanted;
+    private JobRunner.@Nullable Worker mover;
+    /** Set by {@link #start}, before any thread that reads it is started. */
+    private @Nullable Opening opening;
+
+    private boolean listens;
+    private boolean closed;
+
+    // The following fields are used only by the worker that changes the address.
+    /** The address whose bind failure was logged last, or empty if there is none. */
+    private String refused = "";
+
+    private long retryMillis = RETRY_MILLIS;
+
+    public ClientPort(Transport transport, Workers workers) {
+        this.transport = transport;
+        this.workers = workers;
+    }
+
+    /** Opens the plaintext port, which a reconfiguration may add if none was configured. */
+    @FunctionalInterface
+    private interface Opening {
+        InetSocketAddress at(InetSocketAddress address);
+    }
+
+    /**
+     * Returns the bound plaintext address, or the TLS address if there is no plaintext one. Returns an unresolved
+     * address before startup. Thread-safe.
+     */
+    public InetSocketAddress bound() {
+        InetSocketAddress plain = bound;
+        return plain.isUnresolved() ? secure.orElse(plain) : plain;
+    }
+
+    /** Returns the bound TLS-only address, if any. Thread-safe. */
+    public Optional<InetSocketAddress> secure() {
+        return secure;
+    }
+
+    /**
+     * Starts listening. An address passed earlier to {@link #moveTo} replaces the configured plaintext address.
+     *
+     * @throws TransportException if an address cannot be bound
+     */
+    public void start(ClientAddresses configured, ConnectionHandler handler) {
+        String other;
+        synchronized (this) {
+            other = wanted;
+            wanted = null;
+        }
+        Opening plain = address -> transport.start(address, configured.backlog(), handler);
+        Optional<InetSocketAddress> first = other == null || hasPortOf(configured.secure(), address(other))
+                ? configured.plain()
+                : Optional.of(address(other));
+        first.ifPresent(address -> bound = plain.at(address));
+        secure = configured.secure().map(address -> transport.startSecure(address, configured.backlog(), handler));
+        synchronized (this) {
+            opening = plain;
+            listens = true;
+            moveIfWanted();
+        }
+    }
+
+    /**
+     * Changes the listening address asynchronously. Thread-safe.
+     *
+     * @param address the new address as {@code host:port}
+     */
+    public synchronized void moveTo(String address) {
+        wanted = address;
+        moveIfWanted();
+    }
+
+    private synchronized void moveIfWanted() {
+        if (listens && !closed && wanted != null) {
+            if (mover == null) {
+                beginToMove(wanted);
+            } else {
+                mover.wake();
+            }
+        }
+    }
+
+    private synchronized void beginToMove(String address) {
+        try {
+            mover = workers.begin("client-port", this::move);
+        } catch (OutOfMemoryError noThread) {
+            // Log the error instead of throwing it, because the caller is the consensus, which must keep running.
+            LOG.error(
+                    "Cannot listen for clients on {}: unable to create a thread. The server retries at the"
+                            + " next membership change or restart",
+                    address,
+                    noThread);
+        }
+    }
+
+    private long move() {
+        String address = take();
+        if (address == null) {
+            return JobRunner.OVER;
+        }
+        return moveNow(address) ? 0 : later(address);
+    }
+
+    /**
+     * Schedules a retry for an address, unless a newer one has been requested. Returns the delay in milliseconds before
+     * the worker's next step.
+     */
+    private synchronized long later(String address) {
+        if (wanted != null) {
+            return 0;
+        }
+        wanted = address;
+        return retryMillis;
+    }
+
+    private synchronized @Nullable String take() {
+        String next = closed ? null : wanted;
+        wanted = null;
+        if (next == null) {
+            mover = null;
+        }
+        return next;
+    }
+
+    /** Tries to listen on a new address. Returns true if that succeeded or a retry would be pointless. */
+    private boolean moveNow(String text) {
+        InetSocketAddress address = address(text);
+        if (hasPortOf(secure, address)) {
+            return true;
+        }
+        try {
+            if (bound.isUnresolved() && opening != null) {
+                bound = opening.at(address);
+            } else if (!isSame(address, bound)) {
+                bound = transport.listenAt(address);
+            }
+            if (!refused.isEmpty()) {
+                LOG.info("Now listening for clients on {}", bound);
+                refused = "";
+            }
+            return true;
+        } catch (TransportException failure) {
+            boolean settled = failure.getCause() instanceof UnsupportedOperationException;
+            boolean again = text.equals(refused) && address.getPort() == bound.getPort();
+            retryMillis = again ? Math.min(2 * retryMillis, SAME_PORT_RETRY_MILLIS_MAX) : RETRY_MILLIS;
+            logMoveFailure(text, settled ? "" : " until a retry succeeds", failure);
+            return settled;
+        } catch (IllegalStateException ended) {
+            LOG.debug("The server stopped before it could listen on {}", text);
+            return true;
+        }
+    }
+
+    /**
+     * Returns whether an address has the same port as the TLS-only listener. A server line may name that port, but the
+     * port must never be opened for plaintext.
+     */
+    private static boolean hasPortOf(Optional<InetSocketAddress> secure, InetSocketAddress address) {
+        return secure.filter(listener -> listener.getPort() == address.getPort())
+                .isPresent();
+    }
+
+    private void logMoveFailure(String text, String howLong, TransportException failure) {
+        if (!text.equals(refused)) {
+            refused = text;
+            LOG.error(
+                    "Cannot move the client port to {} as the membership requires; still listening on {}{}: {}",
+                    text,
+                    bound,
+                    howLong,
+                    failure.getMessage());
+        }
+    }
+
+    private static boolean isSame(InetSocketAddress one, InetSocketAddress other) {
+        boolean wildcards = !one.isUnresolved()
+                && !other.isUnresolved()
+                && one.getAddress().isAnyLocalAddress()
+                && other.getAddress().isAnyLocalAddress();
+        return one.getPort() == other.getPort() && (wildcards || one.equals(other));
+    }
+
+    private static InetSocketAddress address(String text) {
+        int colon = text.lastIndexOf(':');
+        String host = text.substring(0, colon);
+        boolean bracketed = host.startsWith("[") && host.endsWith("]");
+        return new InetSocketAddress(
+                bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(text.substring(colon + 1)));
+    }
+
+    /** Waits for an address change in progress to end. The transport must already be closed. */
+    @Override
+    public void close() {
+        JobRunner.Worker last;
+        synchronized (this) {
+            closed = true;
+            last = mover;
+        }
+        if (last != null) {
+            last.wake();
+            last.join();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.zookit.pipeline.stage.accept;
+
+import io.zookit.monitoring.Statistics;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.thread.TimedTask;
+import java.util.LinkedHashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enforces the handshake timeout: closes connections that neither establish a session nor send a four-letter command in
+ * time. All connections have the same timeout, so the oldest always expires first.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class HandshakeTimeouts implements TimedTask {
+    private static final Logger LOG = LoggerFactory.getLogger(HandshakeTimeouts.class);
+
+    private final Queue<ClientConnection> accepted;
+    private final Set<ClientConnection> pending = new LinkedHashSet<>();
+    private final int timeoutMillis;
+    private final Predicate<ClientConnection> isAnswered;
+    private final Statistics statistics;
+
+    /**
+     * Creates the timeout check.
+     *
+     * @param accepted the connections in the order in which they were accepted
+     * @param isAnswered tests whether a connection has a four-letter command in progress, which exempts it
+     */
+    public HandshakeTimeouts(
+            Queue<ClientConnection> accepted,
+            int timeoutMillis,
+            Predicate<ClientConnection> isAnswered,
+            Statistics statistics) {
+        this.accepted = accepted;
+        this.timeoutMillis = timeoutMillis;
+        this.isAnswered = isAnswered;
+        this.statistics = statistics;
+    }
+
+    @Override
+    public void run(long nowMillis) {
+        ClientConnection oldest;
+        while ((oldest = oldest()) != null) {
+            boolean settled = oldest.isClosed() || oldest.session() != null;
+            if (!settled && nowMillis < oldest.acceptedMillis() + timeoutMillis) {
+                return;
+            }
+            settled |= isAnswered.test(oldest);
+            pending.remove(oldest);
+            if (!settled) {
+                LOG.debug("{} closed: no session after {} ms", oldest.peer().remoteAddress(), timeoutMillis);
+                statistics.countConnectionWithoutSessionExpired();
+                oldest.transport().close();
+            }
+        }
+    }
+
+    /** Returns when the oldest connection times out, or {@link Long#MAX_VALUE} if there is none. */
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        ClientConnection oldest = oldest();
+        return oldest == null ? Long.MAX_VALUE : oldest.acceptedMillis() + timeoutMillis;
+    }
+
+    /** Removes a closed connection, which would otherwise stay in memory until all older ones have settled. */
+    public void remove(ClientConnection closed) {
+        takeAccepted();
+        pending.remove(closed);
+    }
+
+    private @Nullable ClientConnection oldest() {
+        takeAccepted();
+        return pending.isEmpty() ? null : pending.iterator().next();
+    }
+
+    private void takeAccepted() {
+        ClientConnection next;
+        while ((next = accepted.poll()) != null) {
+            pending.add(next);
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.zookit.pipeline.stage.apply;
+
+import io.zookit.model.Acl;
+import io.zookit.model.Permissions;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.monitoring.metrics.Summary;
+import io.zookit.operation.Caller;
+import io.zookit.operation.EventAccess;
+import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.digest.DigestLog;
+import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.spi.ServerClock;
+import io.zookit.tree.TreeListener;
+import io.zookit.watch.WatchEventType;
+import io.zookit.watch.WatchTable;
+import io.zookit.wire.LoggedTxn;
+import java.util.List;
+
+/**
+ * The APPLY stage. Applies committed transactions to the state in zxid order. Watch events are written before any
+ * response that could reveal the change.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class ApplyStage {
+    /** The number of transactions on single znodes after which the clock is read. */
+    private static final int CLOCK_INTERVAL = 16;
+
+    private final ReplicaState state;
+    private final ServerRole role;
+    private final ServerClock clock;
+    private final Statistics statistics;
+    private final OutstandingProposals proposals;
+    private final ResponseSequencer responses;
+    private final SessionLifecycle sessions;
+    private final WatchTrigger trigger;
+    private final DigestLog digests;
+    private final AuditLog audit;
+
+    public ApplyStage(
+            ServerContext server,
+            OutstandingProposals proposals,
+            ResponseSequencer responses,
+            SessionLifecycle sessions,
+            EventAccess access,
+            DigestLog digests,
+            AuditLog audit) {
+        this.state = server.state();
+        this.role = server.role();
+        this.clock = server.clock();
+        this.statistics = server.statistics();
+        this.proposals = proposals;
+        this.responses = responses;
+        this.sessions = sessions;
+        this.trigger = new WatchTrigger(state.watches(), access, statistics);
+        this.digests = digests;
+        this.audit = audit;
+    }
+
+    /** Returns the history of tree digests. */
+    public DigestLog digests() {
+        return digests;
+    }
+
+    /** Applies all proposed transactions up to and including the given zxid. */
+    public void applyUpTo(long committed) {
+        applyUpTo(committed, Long.MAX_VALUE);
+    }
+
+    /**
+     * Applies proposed transactions up to and including the given zxid, but stops soon after a deadline if the
+     * remaining ones fit into memory.
+     *
+     * @param endNanos the deadline on the monotonic clock
+     * @return whether the deadline has stopped the work
+     */
+    public boolean applyUpTo(long committed, long endNanos) {
+        if (committed <= state.tree().lastZxid()) {
+            return false;
+        }
+        long wallMillis = clock.wallMillis();
+        boolean stopped = false;
+        InFlight next;
+        for (int count = 1; !stopped && (next = proposals.pollCommitted(committed)) != null; count++) {
+            apply(next);
+            if (!role.isStandalone()) {
+                statistics.propagated(wallMillis - next.header().timeMillis(), role.leads());
+            }
+            boolean mayBeLarge = next.txn() instanceof Txn.Multi || next.txn() instanceof Txn.CloseSession;
+            stopped = (mayBeLarge || count % CLOCK_INTERVAL == 0)
+                    && clock.monotonicNanos() >= endNanos
+                    && !proposals.exceedMemory();
+        }
+        state.pending().applied(state.tree().lastZxid());
+        responses.releaseBarriers();
+        return stopped;
+    }
+
+    private void apply(InFlight write) {
+        TxnHeader header = write.header();
+        Txn txn = write.txn();
+        responses.respondAheadOf(write);
+        trigger.begin(header.zxid());
+        if (txn instanceof Txn.CloseSession && audit.isOn()) {
+            audit.sessionEnds(header.sessionId(), state.tree().ephemerals(header.sessionId()));
+        }
+        state.history().applying(header);
+        write.outcome(state.pending().apply(header, txn, trigger));
+        state.history().applied(header, txn, write.recordBytes(), write.outcome());
+        statistics.countWritten(txn);
+        if (digests.keeps(header.zxid())) {
+            digests.add(header.zxid(), state.tree().digest());
+        }
+        LoggedTxn.Digest recorded = write.leaderDigest();
+        if (recorded != null) {
+            digests.compare(header.zxid(), recorded, state.tree().digest());
+        }
+        sessions.applied(header, txn, write.connection());
+        if (write.connection() != null) {
+            responses.release(write.connection());
+        }
+    }
+
+    /** Turns tree changes into watch events for the watchers that have read permission. */
+    private static final class WatchTrigger implements TreeListener {
+        private final WatchTable<Caller> watches;
+        private final EventAccess access;
+        private final Statistics statistics;
+        private long zxid;
+        private int triggered;
+        private int triggeredOnChildren;
+
+        WatchTrigger(WatchTable<Caller> watches, EventAccess access, Statistics statistics) {
+            this.watches = watches;
+            this.access = access;
+            this.statistics = statistics;
+        }
+
+        void begin(long changeZxid) {
+            zxid = changeZxid;
+            access.reset();
+        }
+
+        @Override
+        public void created(String path, List<Acl> acl, String parentPath, List<Acl> parentAcl) {
+            if (watches.watchCount() > 0) {
+                watches.fireCreated(
+                        path,
+                        parentPath,
+                        (who, type, at, ofParent) -> deliver(who, type, at, ofParent ? parentAcl : acl));
+                count(statistics.createdWatches());
+            }
+        }
+
+        @Override
+        public void deleted(String path, List<Acl> acl, String parentPath, List<Acl> parentAcl) {
+            if (watches.watchCount() > 0) {
+                watches.fireDeleted(
+                        path,
+                        parentPath,
+                        (who, type, at, ofParent) -> deliver(who, type, at, ofParent ? parentAcl : acl));
+                count(statistics.deletedWatches());
+            }
+        }
+
+        @Override
+        public void dataChanged(String path, List<Acl> acl) {
+            if (watches.watchCount() > 0) {
+                watches.fireDataChanged(path, (who, type, at, ofParent) -> deliver(who, type, at, acl));
+                count(statistics.changedWatches());
+            }
+        }
+
+        /** Records in the metrics how many watches one change has triggered. */
+        private void count(Summary own) {
+            if (triggered > 0) {
+                own.add(triggered);
+                triggered = 0;
+            }
+            if (triggeredOnChildren > 0) {
+                statistics.childrenWatches().add(triggeredOnChildren);
+                triggeredOnChildren = 0;
+            }
+        }
+
+        private void deliver(Caller who, WatchEventType type, String path, List<Acl> acl) {
+            if (type == WatchEventType.NODE_CHILDREN_CHANGED) {
+                triggeredOnChildren++;
+            } else {
+                triggered++;
+            }
+            if (access.allows(path, acl, Permissions.READ, who.identities())) {
+                who.event(type, path, zxid);
+            } else {
+                access.denied(who, type, path, acl);
+            }
+        }
+    }
+}

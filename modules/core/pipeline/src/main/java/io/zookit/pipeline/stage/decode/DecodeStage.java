@@ -1,0 +1,445 @@
+package io.zookit.pipeline.stage.decode;
+
+import com.lmax.disruptor.InsufficientCapacityException;
+import com.lmax.disruptor.RingBuffer;
+import io.zookit.model.OpCode;
+import io.zookit.monitoring.words.FourLetterCommand;
+import io.zookit.monitoring.words.FourLetterCommands;
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.operation.Operation;
+import io.zookit.operation.Operations;
+import io.zookit.operation.Request;
+import io.zookit.operation.WriteOperation;
+import io.zookit.pipeline.auth.IdentityTickets;
+import io.zookit.pipeline.connection.Admission;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ConnectionInput.Phase;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.schedule.RequestEvent;
+import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.session.SessionPasswords;
+import io.zookit.spi.ServerClock;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
+import io.zookit.wire.WireFormatException;
+import java.nio.ByteBuffer;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The DECODE stage. Splits the received bytes into frames, decodes each frame into a request, and publishes it to the
+ * request ring, the queue that the state thread reads. Runs on the connection's transport thread and never blocks: if
+ * the ring is full or the request has no memory, reading from the connection pauses until there is capacity.
+ *
+ * <p>As in ZooKeeper, the first four bytes of a connection can be a four-letter command instead of a frame length.
+ * These commands have a separate queue.
+ */
+public final class DecodeStage {
+    private static final Logger LOG = LoggerFactory.getLogger(DecodeStage.class);
+    private static final int LENGTH_BYTES = 4;
+    private static final int HEADER_BYTES = 8;
+
+    /** The heap of a request in addition to its body. */
+    private static final int REQUEST_BYTES = 200;
+
+    /** An extended multiRead above {@code jute.maxbuffer} may take this fraction of the free memory. */
+    private static final int LARGE_READ_SHARE = 16;
+
+    /** The budget for each read of such a request. Decoded reads can then take about twice the budget, however short they are. */
+    private static final int BYTES_PER_READ = 96;
+
+    private final RingBuffer<RequestEvent> ring;
+    private final Operations operations;
+    private final FourLetterCommands commands;
+    private final AuthenticateStage authenticate;
+    private final ServerRole role;
+    private final ServerClock clock;
+    private final LimitListener limits;
+    private final int frameBytesMax;
+    private final MemoryAccount memory;
+    private final PausedConnections paused;
+    private final Queue<PendingCommand> pendingCommands = new ConcurrentLinkedQueue<>();
+
+    public DecodeStage(
+            RingBuffer<RequestEvent> ring,
+            Operations operations,
+            FourLetterCommands commands,
+            AuthenticateStage authenticate,
+            ServerRole role,
+            ServerClock clock,
+            int frameBytesMax,
+            MemoryAccount memory,
+            LimitListener limits) {
+        this.ring = ring;
+        this.operations = operations;
+        this.commands = commands;
+        this.authenticate = authenticate;
+        this.role = role;
+        this.clock = clock;
+        this.limits = limits;
+        this.frameBytesMax = frameBytesMax;
+        this.memory = memory;
+        this.paused = new PausedConnections(memory);
+    }
+
+    /** Returns the registry of four-letter commands. */
+    public FourLetterCommands commands() {
+        return commands;
+    }
+
+    /**
+     * Decodes the bytes that a connection has received.
+     *
+     * @return whether the transport should continue reading
+     */
+    public boolean received(ClientConnection connection, ByteBuffer bytes) {
+        connection.input().readAt(clock.monotonicNanos());
+        int before = bytes.position();
+        boolean more = take(connection, bytes);
+        connection.input().countBytes(bytes.position() - before);
+        return more;
+    }
+
+    private boolean take(ClientConnection connection, ByteBuffer bytes) {
+        int start = bytes.position();
+        while (bytes.remaining() >= LENGTH_BYTES) {
+            if (connection.input().phase() == Phase.CONNECTING
+                    || connection.input().phase() == Phase.ENDED) {
+                return false;
+            }
+
+            int length = bytes.getInt(bytes.position());
+            if (connection.input().phase() == Phase.NEW && commands.isWord(length)) {
+                FourLetterCommand command = commands.word(length);
+                if (bytes.remaining() < LENGTH_BYTES + command.parameterBytes()) {
+                    return true;
+                }
+                return command(
+                        connection,
+                        command.with(bytes.slice(bytes.position() + LENGTH_BYTES, command.parameterBytes())));
+            }
+            boolean oversized = length < 0 || length > frameBytesMax;
+            if (oversized
+                    && connection.input().usesExtendedMultiRead()
+                    && bytes.remaining() < LENGTH_BYTES + HEADER_BYTES) {
+                // The limit depends on the opcode.
+                return true;
+            }
+            if (oversized && !isExtendedMultiRead(connection, bytes, length)) {
+                return tooLong(connection, length);
+            }
+            boolean needsReservation = oversized || length > PausedConnections.UNRESERVED_FRAME_BYTES;
+            if (needsReservation && !reserve(connection, length, bytes)) {
+                return false;
+            }
+            if (bytes.remaining() < LENGTH_BYTES + length) {
+                // On the heap, the rest of a large write would take the memory of the one that is in progress.
+                return !needsReservation
+                        || bytes.isDirect()
+                        || bytes.remaining() < LENGTH_BYTES + HEADER_BYTES
+                        || hasPermit(connection, bytes, length);
+            }
+            if (!hasMemory(connection, length) || (needsReservation && !hasPermit(connection, bytes, length))) {
+                return false;
+            }
+            int end = bytes.position() + LENGTH_BYTES + length;
+            if (!frame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
+                limits.exceeded(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
+                paused.awaitSlot(connection, bytes.position() > start);
+                return false;
+            }
+            if (needsReservation) {
+                paused.frames(length).release(connection);
+                paused.largeWrites().decoded(connection);
+            }
+            bytes.position(end);
+        }
+        return connection.input().phase() != Phase.CONNECTING
+                && connection.input().phase() != Phase.ENDED;
+    }
+
+    /** Returns the connections that are not being read. The state thread resumes them. */
+    public PausedConnections paused() {
+        return paused;
+    }
+
+    /** Returns the pending four-letter commands, at most one per connection. They bypass the request ring. */
+    public Queue<PendingCommand> pendingCommands() {
+        return pendingCommands;
+    }
+
+    /** Returns whether there is memory to decode a request. Otherwise pauses its connection. */
+    private boolean hasMemory(ClientConnection connection, int length) {
+        if (memory.admitsRequest(connection.memory(), length, 0)) {
+            return true;
+        }
+        limits.exceeded(
+                Limit.LARGE_REQUEST_BYTES,
+                () -> connection.peer().remoteAddress() + ": reading is paused until earlier requests complete");
+        paused.awaitMemory(connection, length);
+        return false;
+    }
+
+    private static boolean isExtendedMultiRead(ClientConnection connection, ByteBuffer bytes, int length) {
+        return length >= 0 && connection.input().usesExtendedMultiRead() && opcode(bytes) == OpCode.MULTI_READ.code();
+    }
+
+    /** Returns whether the rest of a frame may be read now. Otherwise pauses or closes its connection. */
+    private boolean reserve(ClientConnection connection, int length, ByteBuffer bytes) {
+        int receivedBytes = bytes.remaining() - LENGTH_BYTES;
+        FrameReservations frames = paused.frames(length);
+        if (!frames.isReserved(connection)) {
+            long bytesMax = length > frameBytesMax ? largeReadBytesMax() : memory.frameBytesMax();
+            if (!fits(connection, length, bytesMax)) {
+                return false;
+            }
+            if (receivedBytes >= length) {
+                return true;
+            }
+            // A connection must not hold a reservation while it waits for its own earlier requests.
+            if (connection.memory().requestBytes() > 0 && !hasMemory(connection, length)) {
+                return false;
+            }
+        }
+        return frames.reserve(connection, length, receivedBytes, bytes.isDirect());
+    }
+
+    /** Returns whether a frame is within a limit of the free heap. Otherwise closes its connection. */
+    private boolean fits(ClientConnection connection, int length, long bytesMax) {
+        if (length <= bytesMax) {
+            return true;
+        }
+        limits.exceeded(
+                Limit.FRAME_BYTES,
+                () -> connection.peer().remoteAddress() + " closed: it announced a request of " + length
+                        + " bytes, but the free heap allows " + bytesMax + ". Increase the heap");
+        return refuse(connection, "a request of " + length + " bytes");
+    }
+
+    /** Returns whether a frame has the {@link LargeWritePermit}, or needs none. Otherwise pauses or closes its connection. */
+    private boolean hasPermit(ClientConnection connection, ByteBuffer bytes, int length) {
+        boolean needsPermit = !role.isStandalone()
+                && memory.isLargeWrite(length)
+                && connection.input().phase() != Phase.NEW
+                && operations.find(opcode(bytes)) instanceof WriteOperation;
+        // The writes ahead of this one may have used up the free memory.
+        return !needsPermit
+                || (paused.largeWrites().admits(connection, length, bytes.remaining() < LENGTH_BYTES + length)
+                        && fits(
+                                connection,
+                                length,
+                                Math.min(
+                                        memory.frameBytesMax(),
+                                        paused.largeWrites().leaderBytesMax())));
+    }
+
+    private static int opcode(ByteBuffer frame) {
+        return frame.getInt(frame.position() + LENGTH_BYTES + Integer.BYTES);
+    }
+
+    private int largeReadBytesMax() {
+        return (int) (Math.min(Integer.MAX_VALUE, memory.freeBytes()) / LARGE_READ_SHARE);
+    }
+
+    private @Nullable Operation<?> operation(ClientConnection connection, int code, int length) {
+        if (length <= frameBytesMax) {
+            return connection.input().usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
+        }
+        int readsMax = largeReadBytesMax() / BYTES_PER_READ;
+        return operations.boundedMultiRead(
+                readsMax,
+                () -> limits.exceeded(
+                        Limit.FRAME_BYTES,
+                        () -> connection.peer().remoteAddress()
+                                + ": a multiRead was refused, because the free heap allows only " + readsMax
+                                + " reads in one request. Increase the heap"));
+    }
+
+    private boolean tooLong(ClientConnection connection, int length) {
+        limits.exceeded(
+                Limit.FRAME_BYTES,
+                () -> connection.peer().remoteAddress() + " closed: it announced a frame of " + length
+                        + " bytes, at most " + frameBytesMax + " are allowed");
+        return refuse(connection, "a frame of " + length + " bytes; jute.maxbuffer=" + frameBytesMax);
+    }
+
+    private boolean refuse(ClientConnection connection, String reason) {
+        LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
+        connection.input().phase(Phase.ENDED);
+        connection.closeDeliberately(reason);
+        // The transport discards its input now, but may wait for the peer to close.
+        paused.closed(connection);
+        return false;
+    }
+
+    private boolean command(ClientConnection connection, FourLetterCommand command) {
+        pendingCommands.add(new PendingCommand(connection, command));
+        connection.input().phase(Phase.ENDED);
+        return false;
+    }
+
+    /**
+     * Decodes one frame.
+     *
+     * @return false if the request ring is full and the frame must be offered again
+     */
+    private boolean frame(ClientConnection connection, ByteBuffer payload) {
+        return connection.input().phase() == Phase.NEW ? connect(connection, payload) : request(connection, payload);
+    }
+
+    private boolean connect(ClientConnection connection, ByteBuffer payload) {
+        ConnectRequest request;
+        try {
+            JuteReader reader = new JuteReader(payload);
+            request = ConnectRequest.read(reader);
+            if (RelayConnect.isPrefix(request)) {
+                RelayConnect relay = RelayConnect.read(reader);
+                connection.input().relay(relay);
+                request = relay.connect();
+            }
+        } catch (WireFormatException malformed) {
+            refuse(connection, malformed.getMessage() + " in a connect request");
+            return true;
+        }
+        // Reading pauses until the state thread has handled the connect request and resumes the connection.
+        connection.input().phase(Phase.CONNECTING);
+        ConnectRequest bounded = withoutLongPassword(request);
+        if (!admit(connection, bounded)) {
+            return true;
+        }
+        if (publish(event -> event.connect(connection, bounded))) {
+            return true;
+        }
+        connection.input().phase(Phase.NEW);
+        return false;
+    }
+
+    /** Admits the peer, or the client that it forwards. Otherwise closes the connection and returns false. */
+    private boolean admit(ClientConnection connection, ConnectRequest request) {
+        RelayConnect relay = connection.input().relay();
+        RelayConnect.ForwardedClient client = relay == null ? null : relay.client();
+        Admission admission = connection.input().admission();
+        String refusal = client == null
+                ? admission.admitDirect()
+                : admission.admitForwarded(client.address(), client.port(), client.certificates());
+        if (relay != null) {
+            // The frame is not charged, so only its small parts are kept.
+            connection
+                    .input()
+                    .relay(new RelayConnect(request, relay.heartbeatMillis(), null, relay.ticket(), relay.move()));
+            if (relay.ticket().length > IdentityTickets.BYTES_MAX) {
+                refusal = "the ticket is too long";
+            }
+            if (refusal != null) {
+                // Another member may accept a session that is moving.
+                RelayNotice.Kind kind = relay.move() == null ? RelayNotice.Kind.CLOSE : RelayNotice.Kind.LEAVE;
+                connection.transport().send(RelayNotice.refusal(kind, refusal));
+            }
+        }
+        return refusal == null || refuse(connection, refusal);
+    }
+
+    /** Drops a password that is too long to match, because a connect request is not charged while it waits. */
+    private static ConnectRequest withoutLongPassword(ConnectRequest request) {
+        return request.password().length <= SessionPasswords.LENGTH
+                ? request
+                : new ConnectRequest(
+                        request.protocolVersion(),
+                        request.lastZxidSeen(),
+                        request.timeoutMillis(),
+                        request.sessionId(),
+                        new byte[0],
+                        request.readOnly(),
+                        request.hasReadOnly());
+    }
+
+    private boolean request(ClientConnection connection, ByteBuffer payload) {
+        if (payload.remaining() < HEADER_BYTES) {
+            refuse(connection, "a request of " + payload.remaining() + " bytes");
+            return true;
+        }
+        int xid = payload.getInt();
+        int code = payload.getInt();
+        if (code == OpCode.AUTH.code() || (code == OpCode.SASL.code() && authenticate.takesSasl())) {
+            authenticate(connection, xid, code, payload);
+            return true;
+        }
+        Operation<?> operation = operation(connection, code, payload.limit());
+        Request request = operation == null
+                ? Request.unknown(xid, connection.input().readNanos())
+                : Request.decode(operation, xid, payload, connection.input().readNanos(), role.mayForward());
+        if (!memory.fitsDecoded(request.frameBytes(), request.heapBytes() - request.frameBytes())) {
+            limits.exceeded(
+                    Limit.FRAME_BYTES,
+                    () -> connection.peer().remoteAddress() + " closed: its request expands to " + request.heapBytes()
+                            + " bytes, which the free heap cannot hold. Split the request, or increase the heap");
+            refuse(connection, "a request that expands to " + request.heapBytes() + " bytes");
+            return true;
+        }
+        if (!publish(connection, request)) {
+            return false;
+        }
+        if (operation == null) {
+            connection.input().phase(Phase.ENDED);
+        }
+        return true;
+    }
+
+    private boolean publish(ClientConnection connection, Request request) {
+        long sequence;
+        try {
+            sequence = ring.tryNext();
+        } catch (InsufficientCapacityException full) {
+            return false;
+        }
+        // A forwarded request is copied into a packet, together with the identities of its client.
+        long forwardedBytes = request.undecoded() == null
+                ? 0
+                : request.frameBytes() + connection.memory().identityBytes();
+        request.addHeapBytes(REQUEST_BYTES + forwardedBytes);
+        memory.chargeRequest(connection.memory(), request.heapBytes());
+        ring.get(sequence).request(connection, request);
+        ring.publish(sequence);
+        return true;
+    }
+
+    /** Passes credentials to the AUTHENTICATE stage and pauses reading until they have been verified. */
+    private void authenticate(ClientConnection connection, int xid, int code, ByteBuffer payload) {
+        JuteReader body = new JuteReader(payload);
+        AuthenticateStage.Packet packet;
+        try {
+            packet = code == OpCode.AUTH.code()
+                    ? AuthenticateStage.Packet.read(xid, body)
+                    : AuthenticateStage.Packet.readSasl(xid, body);
+        } catch (WireFormatException malformed) {
+            refuse(connection, malformed.getMessage() + " in an auth packet");
+            return;
+        }
+        connection.input().phase(Phase.CONNECTING);
+        authenticate.begin(connection, packet, memory);
+    }
+
+    private boolean publish(Filling filling) {
+        try {
+            long sequence = ring.tryNext();
+            filling.fill(ring.get(sequence));
+            ring.publish(sequence);
+            return true;
+        } catch (InsufficientCapacityException full) {
+            return false;
+        }
+    }
+
+    /** Fills a slot of the ring. */
+    @FunctionalInterface
+    private interface Filling {
+        void fill(RequestEvent event);
+    }
+}

@@ -1,0 +1,116 @@
+package io.zookit.pipeline.stage.log;
+
+import com.lmax.disruptor.EventHandler;
+import com.lmax.disruptor.Sequence;
+import io.zookit.monitoring.Statistics;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.Consensus;
+import io.zookit.spi.storage.TransactionLog;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The LOG stage. Appends each Disruptor batch to the transaction log, makes it durable with one sync, and only then
+ * notifies the consensus. A task that is queued between two transactions forces a sync at that point. Runs on the log
+ * thread.
+ *
+ * <p>The ring buffer slots of synced transactions are released before the consensus is notified. The notification lets
+ * the server apply those transactions and propose new ones, which need free slots. By itself, the Disruptor would
+ * release the slots only at the end of a batch, which may span several syncs.
+ *
+ * <p>An exception stops the server (see {@code FatalErrorHandler}), because nothing may be acknowledged after a failed write.
+ */
+public final class LogStage implements EventHandler<LogEvent> {
+    /** A batch that reaches this size is synced early, to bound response latency. */
+    private static final int BATCH_BYTES_MAX = 4 << 20;
+
+    private final TransactionLog log;
+    private final Consensus consensus;
+    private final ServerClock clock;
+    private final Statistics statistics;
+    private final RecordRing records;
+    private final AtomicBoolean rollRequested = new AtomicBoolean();
+    private Sequence taken = new Sequence();
+    private long appendedZxid;
+    private volatile long syncedZxid;
+
+    private int batchBytes;
+    private int batchTransactions;
+
+    public LogStage(
+            TransactionLog log, Consensus consensus, ServerClock clock, Statistics statistics, RecordRing records) {
+        this.log = log;
+        this.consensus = consensus;
+        this.clock = clock;
+        this.statistics = statistics;
+        this.records = records;
+    }
+
+    /** Requests a new log file after the next sync, so that old files can be purged whole. Thread-safe. */
+    public void requestRoll() {
+        rollRequested.set(true);
+    }
+
+    /** Returns the zxid of the last transaction that was synced, or 0 before the first. Thread-safe. */
+    public long syncedZxid() {
+        return syncedZxid;
+    }
+
+    /** Receives the Disruptor sequence through which this handler releases slots before a batch ends. */
+    @Override
+    public void setSequenceCallback(Sequence callback) {
+        taken = callback;
+    }
+
+    @Override
+    public void onEvent(LogEvent event, long sequence, boolean endOfBatch) {
+        Runnable work = event.work();
+        if (work == null) {
+            append(event);
+        }
+        event.clear();
+        if (endOfBatch || work != null || batchBytes >= BATCH_BYTES_MAX) {
+            sync(sequence);
+        }
+        if (work != null) {
+            statistics.logHang().begins(clock);
+            work.run();
+            statistics.logHang().ends();
+        }
+    }
+
+    private void append(LogEvent event) {
+        if (batchTransactions == 0) {
+            statistics.logHang().beginsWrite(event.zxid(), clock);
+        }
+        byte[] record = event.record();
+        if (record == null) {
+            log.append(event.zxid(), records.bytes(), event.offset(), event.length());
+            records.release(event.offset() + event.length());
+        } else {
+            log.append(event.zxid(), record);
+        }
+        appendedZxid = event.zxid();
+        batchBytes += event.length();
+        batchTransactions++;
+    }
+
+    private void sync(long sequence) {
+        if (batchTransactions == 0) {
+            return;
+        }
+        long began = clock.monotonicMillis();
+        log.sync();
+        long ended = clock.monotonicMillis();
+        statistics.syncMillis().add(ended - began);
+        statistics.syncBatch().add(batchTransactions);
+        statistics.logHang().endsWrite(ended);
+        batchTransactions = 0;
+        batchBytes = 0;
+        syncedZxid = appendedZxid;
+        taken.set(sequence);
+        consensus.logged(appendedZxid);
+        if (rollRequested.compareAndSet(true, false)) {
+            log.roll();
+        }
+    }
+}

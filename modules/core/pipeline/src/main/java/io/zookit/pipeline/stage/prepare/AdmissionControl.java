@@ -1,0 +1,186 @@
+package io.zookit.pipeline.stage.prepare;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
+import io.zookit.model.OpCode;
+import io.zookit.operation.CapacityError;
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.operation.Refusal;
+import io.zookit.operation.Request;
+import io.zookit.operation.WatchReplay;
+import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.RateLimits;
+import io.zookit.pipeline.limits.Staleness;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.pipeline.stage.reply.ReplyStage;
+import io.zookit.session.Session;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admission control. Rejects a request if its client has not authenticated as required, if it is stale or was queued
+ * for too long, if it needs disk space that is not available, or if it exceeds a rate limit. A request rejected here
+ * creates no transaction.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class AdmissionControl {
+    private final Set<String> requiredSchemes;
+    private long waitNanosMax;
+    private final Staleness staleness;
+    private final boolean drops;
+    private ErrorCode capacityError;
+    private final DiskSpaceMonitor diskSpace;
+    private final boolean inEnsemble;
+    private final LimitListener listener;
+    private final RateLimits rates;
+    private final ReplyStage replies;
+
+    /**
+     * Creates the admission control.
+     *
+     * @param inEnsemble whether the server is in an ensemble, so that clients can write through another server
+     */
+    public AdmissionControl(
+            Limits limits,
+            DiskSpaceMonitor diskSpace,
+            boolean inEnsemble,
+            LimitListener listener,
+            RateLimits rates,
+            ReplyStage replies) {
+        this.requiredSchemes = Set.copyOf(limits.requiredSchemes());
+        this.waitNanosMax = waitNanosMax(limits);
+        this.staleness = limits.staleness();
+        this.drops = staleness.drops();
+        this.capacityError = limits.capacityError();
+        this.diskSpace = diskSpace;
+        this.inEnsemble = inEnsemble;
+        this.listener = listener;
+        this.rates = rates;
+        this.replies = replies;
+    }
+
+    private static long waitNanosMax(Limits limits) {
+        return limits.waitMillisMax() == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(limits.waitMillisMax());
+    }
+
+    /** Replaces the limits on waiting time, request rates and disk space. */
+    public void reload(Limits limits) {
+        waitNanosMax = waitNanosMax(limits);
+        capacityError = limits.capacityError();
+        rates.rules(limits.rates());
+        diskSpace.floor(limits.freeSpace());
+    }
+
+    /**
+     * Checks a request before it is executed.
+     *
+     * @param nowNanos the start time of the current cycle
+     * @return the request, or a replacement that returns an error, or {@code null} if the connection was closed
+     */
+    @Nullable
+    public Request admit(ClientConnection connection, Request request, long nowNanos) {
+        if (needsAuthentication(connection) && !mayPrecedeLogin(connection, request)) {
+            rejectUnauthenticated(connection, request);
+            return null;
+        }
+        if (drops && isStale(connection, request, nowNanos)) {
+            drop(connection);
+            return null;
+        }
+        if (nowNanos - request.receivedNanos() > waitNanosMax && mayBeDropped(request)) {
+            listener.exceeded(
+                    Limit.WAITING_TIME,
+                    () -> connection.peer().remoteAddress()
+                            + ": a request was not executed because it was queued for too long");
+            return request.refused(ErrorCode.THROTTLED_OP);
+        }
+        if (diskSpace.isLow() && request instanceof WriteRequest<?> write && write.grows()) {
+            listener.exceeded(
+                    Limit.FREE_SPACE,
+                    () -> connection.peer().remoteAddress() + ": a write was refused, because the disk is nearly full");
+            return request.refused(diskFull(connection, write));
+        }
+        return rates.refuses(request.body(), connection.identities(), nowNanos)
+                ? request.refused(ErrorCode.THROTTLED_OP)
+                : request;
+    }
+
+    /** Returns whether the client lacks an identity of a required scheme. */
+    private boolean needsAuthentication(ClientConnection connection) {
+        if (requiredSchemes.isEmpty()) {
+            return false;
+        }
+        for (Id identity : connection.identities()) {
+            if (requiredSchemes.contains(identity.scheme())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A gateway may move a session to the member that a Kerberos login names, and must end that move's replay first. */
+    private static boolean mayPrecedeLogin(ClientConnection connection, Request request) {
+        return request.code() == OpCode.SASL || (connection.isReplaying() && WatchReplay.isEndMarker(request));
+    }
+
+    /** Rejects an unauthenticated client as ZooKeeper does: responds with zxid 0 and closes the connection. */
+    private void rejectUnauthenticated(ClientConnection connection, Request request) {
+        listener.exceeded(
+                Limit.PROOF,
+                () -> connection.peer().remoteAddress() + " closed: the client must authenticate with one of "
+                        + requiredSchemes);
+        replies.reply(connection, request.xid(), 0, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+        replies.close(connection);
+    }
+
+    /** Returns whether the client is no longer waiting for the response. */
+    private boolean isStale(ClientConnection connection, Request request, long nowNanos) {
+        if (request.code() == OpCode.CLOSE_SESSION) {
+            return false;
+        }
+        if (staleness.ofGoneConnections() && connection.isClosed()) {
+            return true;
+        }
+        Session<ClientConnection> session = connection.session();
+        return staleness.afterSessionTimeout()
+                && session != null
+                && nowNanos - request.receivedNanos() > TimeUnit.MILLISECONDS.toNanos(session.timeoutMillis());
+    }
+
+    /** Drops a stale request and all later requests of its connection, to preserve their order. */
+    private void drop(ClientConnection connection) {
+        listener.exceeded(Limit.STALE, () -> connection.peer().remoteAddress() + ": a stale request was dropped");
+        replies.disconnect(connection);
+    }
+
+    /**
+     * Returns the rejection for a write when disk space is low.
+     *
+     * <p>An error alone does not disturb reads and watches. However, a client moves to another server, which may have
+     * space, only when its connection is closed. The connection is therefore also closed in an ensemble, unless the
+     * session is local and would not survive the change of server.
+     */
+    private Refusal diskFull(ClientConnection connection, WriteRequest<?> write) {
+        Session<ClientConnection> session = connection.session();
+        boolean canMove = inEnsemble && session != null && !session.isLocal();
+        Refusal refusal = connection.isZookitClient()
+                ? new Refusal(write.code(), CapacityError.RETRIED)
+                : write.growthRefusal(capacityError);
+        return canMove ? refusal.andClose() : refusal;
+    }
+
+    /**
+     * Returns whether a request may be dropped or throttled. Pings, which keep a session alive, and closeSession, which
+     * frees resources, are exempt because both reduce load.
+     */
+    private static boolean mayBeDropped(Request request) {
+        return request.code() != OpCode.PING && request.code() != OpCode.CLOSE_SESSION;
+    }
+}

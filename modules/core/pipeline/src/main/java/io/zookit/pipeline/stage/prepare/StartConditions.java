@@ -1,0 +1,251 @@
+package io.zookit.pipeline.stage.prepare;
+
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.operation.ReadRequest;
+import io.zookit.operation.Request;
+import io.zookit.operation.RequestBody;
+import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.OutboundBufferTracker;
+import io.zookit.pipeline.connection.RequestQueue;
+import io.zookit.pipeline.connection.RequestQueue.Authentication;
+import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.session.SessionTracker;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.spi.ServerClock;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether the oldest entry of a connection's {@link RequestQueue} can start. If it cannot, only that
+ * connection waits, until the component named below calls {@link RunQueue#wake}.
+ *
+ * <table>
+ * <caption>What an entry waits for</caption>
+ * <tr><th>entry<th>waits for<th>woken by
+ * <tr><td>any<td>the end of an election<td>this class
+ * <tr><td>request, authentication<td>a lease<td>{@code SessionLeases}
+ * <tr><td>request<td>its client to read earlier output<td>{@code SlowClients}
+ * <tr><td>write, connect request<td>a proposal credit<td>this class
+ * <tr><td>read, authentication<td>the earlier requests of its connection<td>{@link ResponseSequencer}
+ * <tr><td>read with a large response<td>memory<td>this class
+ * </table>
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class StartConditions {
+
+    // The limits for the reads that start while an earlier request of their connection is pending.
+    private static final int PENDING_REQUESTS_MAX = 2_048;
+    private static final int RESERVED_BYTES_MAX = 1 << 20;
+    private static final int ESTIMATE_NANOS_MAX = 200_000;
+
+    private final RunQueue runQueue;
+    private final OutstandingProposals proposals;
+    private final SessionTracker sessions;
+    private final ResponseSequencer responses;
+    private final OutboundBufferTracker unread;
+    private final MemoryAccount memory;
+    private final ServerClock clock;
+    private final LimitListener limits;
+    private final Predicate<ClientConnection> waitsForLeader;
+
+    // In order of arrival. A connection may still be listed after it has continued for another reason.
+    private final Set<ClientConnection> awaitingLeader = new LinkedHashSet<>();
+    private final Set<ClientConnection> awaitingCredit = new LinkedHashSet<>();
+    private final Set<ClientConnection> awaitingSpareCredit = new LinkedHashSet<>();
+    private final Set<ClientConnection> awaitingMemory = new LinkedHashSet<>();
+    private long memoryGrants;
+
+    /**
+     * Creates the conditions.
+     *
+     * @param waitsForLeader whether the requests of a connection must stay queued until an election ends
+     */
+    public StartConditions(
+            RunQueue runQueue,
+            OutstandingProposals proposals,
+            SessionTracker sessions,
+            ResponseSequencer responses,
+            OutboundBufferTracker unread,
+            MemoryAccount memory,
+            ServerClock clock,
+            LimitListener limits,
+            Predicate<ClientConnection> waitsForLeader) {
+        this.runQueue = runQueue;
+        this.proposals = proposals;
+        this.sessions = sessions;
+        this.responses = responses;
+        this.unread = unread;
+        this.memory = memory;
+        this.clock = clock;
+        this.limits = limits;
+        this.waitsForLeader = waitsForLeader;
+    }
+
+    /** Returns whether the oldest entry of a connection can start. The connection must have an entry. */
+    boolean mayStart(ClientConnection connection) {
+        Request request = connection.queue().first();
+        if (connection.isAbandoned()) {
+            // The entry is discarded, which needs no resources.
+            return true;
+        }
+        if (connection.isClosed()) {
+            // The writes of a closed connection are still executed, but nothing gets a response.
+            return !(request instanceof WriteRequest<?>) || hasCredit(connection);
+        }
+        if (waitsForLeader.test(connection)) {
+            awaitingLeader.add(connection);
+            return false;
+        }
+        if (request != null) {
+            return mayStart(connection, request);
+        }
+        Authentication result = connection.queue().authentication();
+        // Earlier requests must not see the new identities.
+        return result == null
+                ? hasCredit(connection)
+                : hasLease(connection, result.receivedNanos()) && connection.waitingCount() == 0;
+    }
+
+    private boolean mayStart(ClientConnection connection, Request request) {
+        if (!hasLease(connection, request.receivedNanos())) {
+            return false;
+        }
+        if (unread.mustReadFirst(connection)) {
+            limits.exceeded(
+                    Limit.UNREAD_ANSWERS,
+                    () -> connection.peer().remoteAddress()
+                            + ": requests are delayed until the client reads earlier responses");
+            return false;
+        }
+        if (!(request instanceof ReadRequest<?> read)) {
+            return hasCredit(connection);
+        }
+        if (read.needsLeader() || connection.mayOvertake(read)) {
+            return true;
+        }
+        return connection.waitingCount() == 0 ? hasMemory(connection, read) : mayStartEarly(connection, read);
+    }
+
+    private boolean hasLease(ClientConnection connection, long receivedNanos) {
+        if (connection.hasLeaseAt(receivedNanos)) {
+            return true;
+        }
+        // Request a renewal. The lease may have been revoked, or the role changed, after the request arrived.
+        sessions.markActive(connection);
+        return false;
+    }
+
+    private boolean hasCredit(ClientConnection connection) {
+        boolean first = connection.waitingCount() == 0;
+        if (first ? proposals.hasCredit() : proposals.hasSpareCredit()) {
+            return true;
+        }
+        (first ? awaitingCredit : awaitingSpareCredit).add(connection);
+        return false;
+    }
+
+    private boolean hasMemory(ClientConnection connection, ReadRequest<?> read) {
+        if (read.isSimple() && !memory.isOutputFull()) {
+            return true;
+        }
+        connection.queue().responseBytes(responses.expectedBytes(connection, read));
+        if (responseFits(connection)) {
+            return true;
+        }
+        limits.exceeded(Limit.UNREAD_ANSWERS, () -> "large responses are delayed until clients read earlier ones");
+        awaitingMemory.add(connection);
+        return false;
+    }
+
+    private boolean responseFits(ClientConnection connection) {
+        long bytes = connection.queue().responseBytes();
+        return bytes <= OutboundBufferTracker.LARGE_BYTES || memory.admitsResponse(bytes);
+    }
+
+    /**
+     * Returns whether a read may start while an earlier request of its connection is pending. Such a read is executed
+     * when that request completes, and cannot be postponed then, because it must not see a later write. This is
+     * therefore allowed only so that a later write or sync need not wait, and only for a limited amount of work.
+     */
+    private boolean mayStartEarly(ClientConnection connection, ReadRequest<?> read) {
+        RequestQueue queue = connection.queue();
+        if (!queue.hasLeaderRequests()
+                || queue.isFirstExpensive()
+                || connection.waitingCount() >= PENDING_REQUESTS_MAX) {
+            return false;
+        }
+        long startNanos = read.isSimple() ? 0 : clock.monotonicNanos();
+        long bytes = responses.expectedBytes(connection, read);
+        if (!read.isSimple() && clock.monotonicNanos() - startNanos > ESTIMATE_NANOS_MAX) {
+            queue.markFirstExpensive();
+            return false;
+        }
+        // A pending write may enlarge each znode that is read.
+        RequestBody body = read.body();
+        bytes += (long) queue.largestWriteBytes()
+                * Math.max(1, body == null ? 0 : body.requests().size());
+        queue.responseBytes(bytes);
+        return connection.reservedBytes() + bytes <= RESERVED_BYTES_MAX && !memory.isOutputFull();
+    }
+
+    /** Wakes the connections that no longer wait for an election. Call once in each cycle. */
+    public void wakeAfterElection() {
+        if (awaitingLeader.isEmpty()) {
+            return;
+        }
+        for (Iterator<ClientConnection> waiting = awaitingLeader.iterator(); waiting.hasNext(); ) {
+            ClientConnection next = waiting.next();
+            if (!waitsForLeader.test(next)) {
+                waiting.remove();
+                runQueue.wake(next);
+            }
+        }
+    }
+
+    /**
+     * For each shared resource that is available, wakes the connection that has waited longest for it.
+     *
+     * @return whether there was such a connection
+     */
+    public boolean wakeNext() {
+        boolean credit = !awaitingCredit.isEmpty() && proposals.hasCredit() && wakeFirst(awaitingCredit);
+        boolean spare = !awaitingSpareCredit.isEmpty() && proposals.hasSpareCredit() && wakeFirst(awaitingSpareCredit);
+        boolean output = !awaitingMemory.isEmpty()
+                && responseFits(awaitingMemory.iterator().next())
+                && wakeFirst(awaitingMemory);
+        memoryGrants += output ? 1 : 0;
+        return credit || spare || output;
+    }
+
+    private boolean wakeFirst(Set<ClientConnection> waiting) {
+        ClientConnection first = waiting.iterator().next();
+        waiting.remove(first);
+        runQueue.wake(first);
+        return true;
+    }
+
+    /** Returns whether a read waits for the memory of its response. */
+    public boolean anyWaitsForMemory() {
+        return !awaitingMemory.isEmpty();
+    }
+
+    /** Returns how often a read that waited for memory has been woken. */
+    public long memoryGrants() {
+        return memoryGrants;
+    }
+
+    /** Removes a closed connection. */
+    public void remove(ClientConnection closed) {
+        awaitingLeader.remove(closed);
+        awaitingCredit.remove(closed);
+        awaitingSpareCredit.remove(closed);
+        awaitingMemory.remove(closed);
+    }
+}

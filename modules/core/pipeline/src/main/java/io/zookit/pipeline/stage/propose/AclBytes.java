@@ -1,0 +1,40 @@
+package io.zookit.pipeline.stage.propose;
+
+import io.zookit.model.Acl;
+import io.zookit.model.Txn;
+import java.util.List;
+
+/**
+ * Estimates the size of a transaction's ACLs in the log. An {@code auth} entry in a request expands to all identities
+ * of the client, so ACLs are the only part of a transaction that can be much larger than the request.
+ */
+final class AclBytes {
+    /** The fixed size of an entry: the permissions and two string lengths. */
+    private static final int ENTRY_BYTES = 12;
+
+    private AclBytes() {}
+
+    static long of(Txn txn) {
+        if (txn instanceof Txn.Create create) {
+            return of(create.acl());
+        } else if (txn instanceof Txn.SetAcl set) {
+            return of(set.acl());
+        } else if (txn instanceof Txn.Multi multi) {
+            long bytes = 0;
+            for (Txn part : multi.parts()) {
+                bytes += of(part);
+            }
+            return bytes;
+        }
+        return 0;
+    }
+
+    private static long of(List<Acl> list) {
+        long bytes = 0;
+        for (Acl entry : list) {
+            bytes +=
+                    ENTRY_BYTES + entry.id().scheme().length() + entry.id().id().length();
+        }
+        return bytes;
+    }
+}

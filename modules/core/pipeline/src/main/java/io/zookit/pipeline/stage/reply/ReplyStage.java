@@ -1,0 +1,329 @@
+package io.zookit.pipeline.stage.reply;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.monitoring.Statistics;
+import io.zookit.operation.Limit;
+import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ConnectionOutput;
+import io.zookit.pipeline.connection.EventFrame;
+import io.zookit.pipeline.connection.MoveRefusal;
+import io.zookit.pipeline.connection.OutboundBufferTracker;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.watch.WatchEventType;
+import io.zookit.wire.ConnectResponse;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayNotice;
+import io.zookit.wire.ReplyHeader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The REPLY stage. Buffers the responses and watch events of each connection in one stream, and passes the buffer to
+ * the transport once, at the end of the cycle. It flushes earlier when many connections have output, to bound memory.
+ *
+ * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+public final class ReplyStage implements ConnectionOutput {
+    private static final int WRITER_BYTES = 4 << 10;
+    /** The largest buffer that is kept for reuse. */
+    private static final int WRITER_BYTES_KEPT = 256 << 10;
+    /** The number of connections with buffered output that triggers an early flush. */
+    static final int TOUCHED_MAX = 1024;
+    /** The total capacity of the pooled buffers: one buffer of the initial size per connection between two flushes. */
+    static final long KEPT_BYTES_MAX = (long) TOUCHED_MAX * WRITER_BYTES;
+
+    /** The bytes of events that one cycle copies for individual connections. Further events are shared. */
+    private static final int COPIED_EVENT_BYTES_MAX = 1 << 20;
+
+    private final Statistics statistics;
+    private final OutboundBufferTracker unread;
+    private final MemoryAccount memory;
+    private final LimitListener limits;
+    /** The error code for a failed SASL login. */
+    private final ErrorCode failedLogin;
+
+    private final List<ClientConnection> touched = new ArrayList<>();
+    private final ArrayDeque<JuteWriter> writers = new ArrayDeque<>();
+    private long keptBytes;
+    private long copiedEventBytes;
+    private final EventFrame eventFrame = new EventFrame();
+    /**
+     * Watch events triggered while a response is being written. They are inserted into the output ahead of that
+     * response.
+     */
+    private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
+
+    private @Nullable ClientConnection replying;
+
+    /**
+     * Creates the stage.
+     *
+     * @param needsSasl whether clients must log in with SASL, in which case client libraries expect a dedicated
+     *     error code for a failed login
+     */
+    public ReplyStage(Statistics statistics, MemoryAccount memory, LimitListener limits, boolean needsSasl) {
+        this.statistics = statistics;
+        this.memory = memory;
+        this.limits = limits;
+        this.unread = new OutboundBufferTracker(memory, limits);
+        this.failedLogin = needsSasl ? ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH : ErrorCode.AUTH_FAILED;
+    }
+
+    /** Returns the tracker of output that clients have not read. */
+    public OutboundBufferTracker unread() {
+        return unread;
+    }
+
+    /** Writes the body of a response and returns its error code. The body is discarded unless the code is OK. */
+    @FunctionalInterface
+    public interface Body {
+        ErrorCode write(JuteWriter writer);
+    }
+
+    /**
+     * Writes a response.
+     *
+     * @param zxid the zxid for the response header
+     * @param body writes the body and determines the error code
+     */
+    public void reply(ClientConnection connection, int xid, long zxid, Body body) {
+        if (connection.isClosed()) {
+            return;
+        }
+        JuteWriter writer = output(connection);
+        int frame = writer.beginFrame();
+        ReplyHeader.write(writer, xid, zxid, ErrorCode.OK);
+        replying = connection;
+        ErrorCode error = body.write(writer);
+        replying = null;
+        if (error != ErrorCode.OK) {
+            writer.truncate(frame);
+            writer.beginFrame();
+            ReplyHeader.write(writer, xid, zxid, error);
+        }
+        statistics.countReply(writer.endFrame(frame));
+        if (eventsBeforeReply.size() > 0) {
+            writer.insert(frame, eventsBeforeReply);
+            eventsBeforeReply.clear();
+            if (eventsBeforeReply.capacity() > WRITER_BYTES_KEPT) {
+                eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
+            }
+        }
+        written(connection, writer);
+    }
+
+    /** Writes a response without a body. */
+    public void reply(ClientConnection connection, int xid, long zxid, ErrorCode error) {
+        reply(connection, xid, zxid, writer -> error);
+    }
+
+    /**
+     * Writes an authentication failure and closes the connection. The response to a SASL request includes an empty
+     * token field, because client libraries expect one even on failure and would otherwise treat the connection as
+     * broken.
+     *
+     * @param saslRequest true if the credentials came in a SASL request, false if in an auth packet
+     */
+    public void deny(ClientConnection connection, int xid, boolean saslRequest) {
+        if (!connection.isClosed()) {
+            JuteWriter writer = output(connection);
+            int frame = writer.beginFrame();
+            ReplyHeader.write(writer, xid, 0, saslRequest ? failedLogin : ErrorCode.AUTH_FAILED);
+            if (saslRequest) {
+                writer.writeBuffer(null);
+            }
+            statistics.countReply(writer.endFrame(frame));
+            written(connection, writer);
+        }
+        close(connection);
+    }
+
+    /** Writes the response to a connect request. */
+    public void connected(ClientConnection connection, ConnectResponse response) {
+        if (!connection.isClosed()) {
+            JuteWriter writer = output(connection);
+            ClientConnection.Handshake handshake = Objects.requireNonNull(connection.handshake(), "handshake");
+            response.write(writer, handshake.protocolVersion(), handshake.hasReadOnly());
+            statistics.countConnected();
+            written(connection, writer);
+        }
+    }
+
+    /** Writes a notice that does not advance the relay's cursor. Does nothing if the peer is not a relay. */
+    @Override
+    public void notice(ClientConnection connection, RelayNotice.Kind kind, byte[] data) {
+        notice(connection, kind, 0, data);
+    }
+
+    /** Writes a notice. All events and responses to writes up to the zxid must have been written. */
+    public void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, byte[] data) {
+        notice(connection, kind, zxid, 0, data);
+    }
+
+    private void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, int moreFlags, byte[] data) {
+        if (connection.takesNotices() && !connection.isClosed()) {
+            new RelayNotice(kind, zxid, connection.relayFlags() | moreFlags, data)
+                    .write(connection == replying ? eventsBeforeReply : output(connection));
+        }
+    }
+
+    /** Like {@link #disconnect}, but sends a relay the reason, and whether to try another member (LEAVE) or not (CLOSE). */
+    public void refuse(ClientConnection connection, RelayNotice.Kind kind, String reason) {
+        lastNotice(connection, kind, 0, reason);
+        disconnect(connection);
+    }
+
+    /** Counts and {@linkplain #refuse refuses} a relay's attempt to move its session here. */
+    public void refuseMove(ClientConnection connection, MoveRefusal refusal) {
+        statistics.countRefusedRelayMove();
+        lastNotice(connection, refusal.kind(), refusal.flags(), refusal.reason());
+        disconnect(connection);
+    }
+
+    /**
+     * Disconnects a connection whose session has moved.
+     *
+     * @param conditional whether a relay made the move. It may have given up that attempt, and must then move again
+     */
+    public void fence(ClientConnection connection, boolean conditional) {
+        refuse(
+                connection,
+                conditional ? RelayNotice.Kind.LEAVE : RelayNotice.Kind.CLOSE,
+                "the session has a newer connection");
+    }
+
+    private void lastNotice(ClientConnection connection, RelayNotice.Kind kind, int moreFlags, String reason) {
+        if (connection.isRelayed()) {
+            notice(connection, kind, 0, moreFlags, reason.getBytes(StandardCharsets.UTF_8));
+            connection.endRelay();
+        }
+    }
+
+    /** Writes a watch event, or adds it to the connection's backlog if there are many events or its client is behind. */
+    @Override
+    public void event(ClientConnection connection, WatchEventType type, String path, long zxid) {
+        int length = eventFrame.select(type, path, zxid);
+        statistics.countEvent(length);
+        if (connection == replying) {
+            eventFrame.copyTo(eventsBeforeReply);
+            connection.statistics().countSent();
+        } else if (!connection.hasUnreadOutput() && copiedEventBytes + length <= COPIED_EVENT_BYTES_MAX) {
+            copiedEventBytes += length;
+            JuteWriter writer = output(connection);
+            eventFrame.copyTo(writer);
+            written(connection, writer);
+        } else {
+            handOver(connection);
+            unread.defer(connection, eventFrame);
+            connection.statistics().countSent();
+        }
+    }
+
+    /** Charges a connection for its {@code HeldEvents}, and returns false if they do not fit. */
+    @Override
+    public boolean chargeHeldEvents(ClientConnection connection) {
+        return memory.chargeIdentities(connection.memory(), connection.authenticatedBytes());
+    }
+
+    /** Disconnects a client whose events cannot be held any longer, so that it notices the gap. */
+    @Override
+    public void abortForHeldEvents(ClientConnection connection) {
+        limits.exceeded(
+                Limit.CLIENT_MEMORY,
+                () -> connection.peer().remoteAddress()
+                        + " closed: too many watch events wait for it to renew its credentials");
+        unread.abort(connection);
+    }
+
+    /** Closes a connection after its buffered output has been sent. A relay passes the close on to its client. */
+    public void close(ClientConnection connection) {
+        if (connection.session() != null) {
+            lastNotice(connection, RelayNotice.Kind.CLOSE, 0, "the member has closed the connection");
+        }
+        handOver(connection);
+        unread.close(connection);
+    }
+
+    /** Closes a connection like {@link #close}, and discards the requests that have not started. */
+    public void disconnect(ClientConnection connection) {
+        connection.abandon();
+        close(connection);
+    }
+
+    /** Passes all buffered output to the transport. Called at the end of each cycle. */
+    public void flush() {
+        handOverAll();
+        unread.sendBacklogs();
+        copiedEventBytes = 0;
+    }
+
+    private void handOverAll() {
+        for (int i = 0; i < touched.size(); i++) {
+            handOver(touched.get(i));
+        }
+        touched.clear();
+    }
+
+    private JuteWriter output(ClientConnection connection) {
+        JuteWriter writer = connection.output();
+        if (writer == null) {
+            if (touched.size() >= TOUCHED_MAX && replying == null) {
+                handOverAll();
+            }
+            writer = takeWriter();
+            connection.output(writer);
+            touched.add(connection);
+        }
+        return writer;
+    }
+
+    private JuteWriter takeWriter() {
+        if (writers.isEmpty()) {
+            return new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
+        }
+        JuteWriter writer = writers.pop();
+        keptBytes -= writer.capacity();
+        return writer;
+    }
+
+    /** Returns the total capacity of the pooled buffers. */
+    long keptBytes() {
+        return keptBytes;
+    }
+
+    private void written(ClientConnection connection, JuteWriter writer) {
+        connection.statistics().countSent();
+        // Send a large buffer immediately, so that it is counted as unread before the next request is processed.
+        if (writer.size() > OutboundBufferTracker.LARGE_BYTES) {
+            send(connection, writer);
+            writer.clear();
+        }
+    }
+
+    private void handOver(ClientConnection connection) {
+        JuteWriter writer = connection.output();
+        if (writer == null) {
+            return;
+        }
+        send(connection, writer);
+        connection.output(null);
+        writer.clear();
+        if (writer.capacity() <= WRITER_BYTES_KEPT && keptBytes + writer.capacity() <= KEPT_BYTES_MAX) {
+            writers.push(writer);
+            keptBytes += writer.capacity();
+        }
+    }
+
+    private void send(ClientConnection connection, JuteWriter writer) {
+        if (writer.size() > 0) {
+            unread.send(connection, writer);
+        }
+    }
+}

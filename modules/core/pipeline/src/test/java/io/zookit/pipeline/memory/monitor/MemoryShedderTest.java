@@ -1,0 +1,65 @@
+package io.zookit.pipeline.memory.monitor;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MemoryShedderTest {
+    private static final int MEGABYTE = 1 << 20;
+
+    private final PipelineFixture fixture = new PipelineFixture();
+    private final MemoryAccount memory = fixture.memory;
+    private final List<ClientConnection> connections = new ArrayList<>();
+    private long liveBytes;
+    private final MemoryShedder shedder = new MemoryShedder(
+            memory,
+            connections,
+            fixture.state.watches(),
+            fixture.replies.unread(),
+            () -> liveBytes,
+            fixture.violations);
+
+    MemoryShedderTest() {
+        memory.limits(new MemoryLimits(MemoryBudget.of(64 * MEGABYTE), MEGABYTE, 1, MEGABYTE, true));
+    }
+
+    private Client withIdentities(int bytes) {
+        Client client = new Client();
+        connections.add(client.connection);
+        assertTrue(memory.chargeIdentities(client.connection.memory(), bytes));
+        return client;
+    }
+
+    @Test
+    void onlyTheLargestConnectionIsClosedWhenTheDataTakesItsSpace() {
+        Client medium = withIdentities(MEGABYTE);
+        Client large = withIdentities(2 * MEGABYTE);
+        memory.update(10 * MEGABYTE, 16 * MEGABYTE);
+        shedder.run(0);
+        assertFalse(large.transport.isClosed());
+
+        memory.update(16 * MEGABYTE, 16 * MEGABYTE);
+        shedder.run(1_000);
+        assertTrue(large.transport.isClosed());
+        assertFalse(medium.transport.isClosed());
+    }
+
+    @Test
+    void aNearlyFullHeapClosesLargeConnectionsEvenIfTheAccountHasSpace() {
+        Client small = withIdentities(100);
+        Client large = withIdentities(MEGABYTE);
+        liveBytes = 60 * MEGABYTE;
+        shedder.run(0);
+        assertTrue(large.transport.isClosed());
+        assertFalse(small.transport.isClosed());
+    }
+}

@@ -1,0 +1,90 @@
+package io.zookit.pipeline.memory.monitor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.Acl;
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
+import io.zookit.tree.HeapLayout;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PoolDemandTest {
+    private static final int MEGABYTE = 1 << 20;
+
+    private final PipelineFixture fixture = new PipelineFixture();
+    private final MemoryBudget budget = MemoryBudget.of(64 * MEGABYTE);
+    private final MemoryAccount memory = new MemoryAccount(new MemoryLimits(budget, MEGABYTE, 1, MEGABYTE, true));
+    private final List<ClientConnection> connections = new ArrayList<>();
+    private long reportedBytes;
+    private long nowMillis;
+    private final PoolDemand demand =
+            new PoolDemand(fixture.state, memory, connections, bytes -> reportedBytes = bytes);
+
+    private long measure() {
+        memory.update(0, fixture.state.watches().bytes());
+        nowMillis += 1_000;
+        demand.run(nowMillis);
+        return reportedBytes;
+    }
+
+    private void connect(int clients, int watchesEach) {
+        for (int client = 0; client < clients; client++) {
+            ClientConnection connection = new PipelineFixture.Client().connection;
+            connections.add(connection);
+            for (int i = 0; i < watchesEach; i++) {
+                fixture.state.watches().addData("/" + connections.size() + "/" + i, connection);
+            }
+        }
+    }
+
+    @Test
+    void oneGreedyClientTakesNothingFromTheData() {
+        connect(1, 60_000);
+        assertEquals(0, measure());
+    }
+
+    @Test
+    void manyOrdinaryClientsTakeABoundedPart() {
+        connect(200, 300);
+        assertEquals(fixture.state.watches().bytes() - budget.clientReserveBytes() / 2, measure());
+        connect(600, 300);
+        assertEquals(budget.dataBytes() / 100 * 40, measure());
+        connections.forEach(fixture.state.watches()::removeAll);
+        assertEquals(0, measure());
+    }
+
+    @Test
+    void theLargestDirectoryCanBeListedAtTheLimit() {
+        String name = "/" + "n".repeat(10_000);
+        for (int i = 1; fixture.state.tree().heapBytes(HeapLayout.COMPACT) < budget.dataBytes() - measure(); i++) {
+            fixture.commitFromLeader(1, i, new Txn.Create(OpCode.CREATE, name + i, null, Acl.OPEN_UNSAFE, false, 0, i));
+        }
+        memory.update(fixture.state.tree().heapBytes(HeapLayout.COMPACT), 0);
+        long listingBytes = fixture.state.tree().largestListingBytes();
+        assertTrue(listingBytes > 10 * MEGABYTE);
+        assertTrue(listingBytes <= memory.responseBytesMax(false));
+    }
+
+    @Test
+    void theLargestValueCanBeReadAtTheLimitAndItsMemoryReturns() {
+        int length = 12 * MEGABYTE;
+        fixture.commitFromLeader(
+                1, 1, new Txn.Create(OpCode.CREATE, "/a", new byte[length], Acl.OPEN_UNSAFE, false, 0, 1));
+        memory.update(budget.dataBytes() - measure(), 0);
+        assertTrue(2L * length <= memory.freeBytes());
+
+        fixture.commitFromLeader(1, 2, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[2 * MEGABYTE], 1));
+        assertEquals(2, fixture.state.tree().largestValueBytes() / MEGABYTE);
+        fixture.commitFromLeader(1, 3, new Txn.Delete(OpCode.DELETE, "/a"));
+        assertEquals(0, fixture.state.tree().largestValueBytes());
+        assertEquals(0, measure());
+    }
+}

@@ -1,0 +1,382 @@
+package io.zookit.pipeline.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.operation.Limit;
+import io.zookit.operation.Operation;
+import io.zookit.operation.Operations;
+import io.zookit.operation.Request;
+import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.auth.IdentityTickets;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.OutboundBufferTracker;
+import io.zookit.pipeline.cycle.SlowClients;
+import io.zookit.pipeline.session.RelayTickets;
+import io.zookit.pipeline.stage.decode.PausedConnections;
+import io.zookit.pipeline.stage.prepare.PrepareStage;
+import io.zookit.pipeline.stage.prepare.StartConditions;
+import io.zookit.session.SessionPasswords;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.Role;
+import io.zookit.wire.JuteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestSchedulerTest {
+    private static final int MEGABYTE = 1 << 20;
+
+    private final PipelineFixture fixture = new PipelineFixture();
+    private final OutboundBufferTracker unread = fixture.replies.unread();
+    private boolean electing;
+
+    /** The time that passes whenever the scheduler reads its clock. */
+    private long stepNanos;
+
+    private final ServerClock clock = new ServerClock() {
+        private long nanos;
+
+        @Override
+        public long wallMillis() {
+            return 0;
+        }
+
+        @Override
+        public long monotonicNanos() {
+            nanos += stepNanos;
+            return nanos;
+        }
+    };
+    private final StartConditions conditions = new StartConditions(
+            fixture.runQueue,
+            fixture.proposals,
+            fixture.tracker,
+            fixture.responses,
+            unread,
+            fixture.memory,
+            clock,
+            fixture.violations,
+            connection -> electing);
+    private final RequestScheduler scheduler = new RequestScheduler(
+            fixture.runQueue,
+            new PrepareStage(
+                    conditions,
+                    fixture.connects,
+                    new RelayTickets(
+                            new IdentityTickets(SessionPasswords.compatible(), clock, List.of()),
+                            List.of(),
+                            fixture.replies,
+                            clock),
+                    fixture.router,
+                    fixture.responses,
+                    fixture.replies,
+                    fixture.memory,
+                    fixture.violations),
+            clock);
+    private final PausedConnections paused = new PausedConnections(fixture.memory);
+    private final SlowClients slowClients =
+            new SlowClients(unread, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);
+    private final List<ClientConnection> emptied = new ArrayList<>();
+    private int xid;
+
+    @BeforeEach
+    void lead() {
+        fixture.role.become(Role.LEADING, 1);
+    }
+
+    private Client open() {
+        Client client = fixture.open();
+        fixture.commit();
+        fixture.replies.flush();
+        return client;
+    }
+
+    private void send(Client client, OpCode code, byte[] body) {
+        Request request = PipelineFixture.request(code, ++xid, body);
+        fixture.memory.chargeRequest(client.connection.memory(), request.heapBytes());
+        client.connection.queue().add(request);
+        fixture.runQueue.wake(client.connection);
+    }
+
+    private void read(Client client, OpCode code, String path, int times) {
+        JuteWriter body = new JuteWriter(16);
+        body.writeString(path);
+        body.writeBoolean(false);
+        for (int i = 0; i < times; i++) {
+            send(client, code, body.toByteArray());
+        }
+    }
+
+    private void write(Client client, int times) {
+        for (int i = 0; i < times; i++) {
+            send(client, OpCode.CREATE, PipelineFixture.create("/n" + xid, false));
+        }
+    }
+
+    private void create(String path, int dataBytes) {
+        send(open(), OpCode.CREATE, PipelineFixture.create(path, false, dataBytes));
+        cycle();
+        fixture.commit();
+    }
+
+    private void cycle() {
+        slowClients.run(fixture.clock.monotonicMillis());
+        scheduler.run(emptied::add);
+        fixture.replies.flush();
+    }
+
+    private static int responses(Client client) {
+        return client.transport.frames().size() - 1;
+    }
+
+    private static int queued(Client client) {
+        return client.connection.queue().size();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200})
+    void aPingOvertakesStalledWritesWhileTheSessionHasALease(int writes) {
+        Client client = open();
+        client.connection.session().onLeaseRenewed(client.connection, Long.MAX_VALUE / 2);
+        for (int i = 0; i < writes; i++) {
+            Operation<?> create = new Operations().find(OpCode.CREATE.code());
+            ByteBuffer body = ByteBuffer.wrap(PipelineFixture.create("/n" + i, false));
+            receive(client, Request.decode(create, i, body, fixture.clock.monotonicNanos(), true));
+        }
+        receive(client, fixture.receive(OpCode.PING));
+        assertEquals(0, responses(client));
+        fixture.clock.forward(PipelineFixture.TIMEOUT_MILLIS / 4);
+        receive(client, fixture.receive(OpCode.PING));
+        assertEquals(1, responses(client));
+
+        client.connection.session().onLeaseRenewed(client.connection, Long.MIN_VALUE);
+        receive(client, fixture.receive(OpCode.PING));
+        assertEquals(1, responses(client));
+    }
+
+    private void receive(Client client, Request request) {
+        fixture.memory.chargeRequest(client.connection.memory(), request.heapBytes());
+        client.connection.enqueue(request);
+        fixture.runQueue.wake(client.connection);
+        cycle();
+    }
+
+    @Test
+    void readsAndAFirstWriteStartWhileAnotherConnectionHasUsedUpItsCredits() {
+        Client writer = open();
+        Client reader = open();
+        Client occasional = open();
+        write(writer, 500);
+        cycle();
+        assertTrue(queued(writer) > 400);
+        assertFalse(scheduler.hasWork());
+
+        read(reader, OpCode.EXISTS, "/", 3);
+        write(occasional, 1);
+        cycle();
+        assertEquals(3, responses(reader));
+        assertEquals(0, queued(occasional));
+    }
+
+    @Test
+    void writersThatWaitForCreditsTakeTurns() {
+        List<Client> writers = List.of(open(), open(), open());
+        writers.forEach(writer -> write(writer, 1_000));
+        stepNanos = 10_000;
+        for (int batch = 0; batch < 12; batch++) {
+            cycle();
+            fixture.commit();
+        }
+        fixture.replies.flush();
+        writers.forEach(writer -> assertTrue(responses(writer) > 250, () -> responses(writer) + " responses"));
+    }
+
+    @Test
+    void aCycleEndsWhenItsTimeIsUsedUpAndAQuietConnectionIsNext() {
+        Client busy = open();
+        Client quiet = open();
+        read(busy, OpCode.GET_CHILDREN, "/", 100);
+        stepNanos = 10_000_000;
+        cycle();
+        assertEquals(1, responses(busy));
+        assertTrue(scheduler.hasWork());
+
+        read(quiet, OpCode.EXISTS, "/", 1);
+        cycle();
+        assertEquals(1, responses(quiet));
+        assertEquals(1, responses(busy));
+    }
+
+    @Test
+    void aLearnerForwardsWritesBehindAnyBacklogOfTheLeadersTransactions() {
+        Client client = open();
+        fixture.role.become(Role.FOLLOWING, 1);
+        fixture.sessions.retain(client.connection, true);
+        for (int i = 0; i < 500; i++) {
+            fixture.logFromLeader(77, i, new Txn.Rejected(-1));
+        }
+        write(client, 1);
+        cycle();
+        assertEquals(1, client.connection.forwardedWrites().size());
+    }
+
+    @Test
+    void largeTransactionsLimitTheProposalsByTheirMemory() {
+        Client writer = open();
+        for (int i = 0; i < 20; i++) {
+            send(writer, OpCode.CREATE, PipelineFixture.create("/n" + i, false, MEGABYTE / 4));
+        }
+        cycle();
+        assertEquals(2, fixture.proposals.queue().size());
+        while (queued(writer) > 0) {
+            fixture.commit();
+            cycle();
+        }
+        fixture.commit();
+        assertEquals(0, fixture.memory.clientBytes());
+    }
+
+    @Test
+    void readsBehindAWriteAreExecutedOnlyAsFastAsTheClientReads() {
+        Client client = open();
+        send(client, OpCode.CREATE, PipelineFixture.create("/a", false, 30_000));
+        read(client, OpCode.GET_DATA, "/a", 200);
+        write(client, 1);
+        int cycles = 0;
+        while (client.connection.memory().requestBytes() > 0) {
+            cycle();
+            fixture.commit();
+            assertTrue(fixture.memory.outputBytes() < 1.5 * MEGABYTE);
+            assertTrue(++cycles < 200);
+            client.transport.take(Long.MAX_VALUE);
+            unread.markDrained(client.connection);
+        }
+        cycle();
+        List<Integer> xids = client.transport.frames().stream()
+                .skip(1)
+                .map(frame -> frame.getInt(0))
+                .toList();
+        assertEquals(IntStream.rangeClosed(1, 202).boxed().toList(), xids);
+    }
+
+    @Test
+    void smallReadsBetweenWritesDoNotDelayTheWrites() {
+        Client client = open();
+        for (int i = 0; i < 20; i++) {
+            write(client, 1);
+            read(client, OpCode.GET_CHILDREN, "/", 1);
+        }
+        cycle();
+        assertEquals(20, fixture.proposals.queue().size());
+        assertEquals(1, queued(client), "no write follows the last read");
+    }
+
+    @Test
+    void aTransportWithoutNotificationsIsPolled() {
+        create("/a", MEGABYTE);
+        Client client = open();
+        read(client, OpCode.GET_DATA, "/a", 2);
+        cycle();
+        assertEquals(1, responses(client));
+        client.transport.take(Long.MAX_VALUE);
+        assertTrue(slowClients.nextDeadlineMillis(fixture.clock.monotonicMillis()) < Long.MAX_VALUE);
+        fixture.clock.forward(100);
+        cycle();
+        assertEquals(2, responses(client));
+    }
+
+    @Test
+    void dataThatManyClientsReadIsChargedOnce() {
+        create("/a", MEGABYTE);
+        List<Client> clients = Stream.generate(this::open).limit(20).toList();
+        clients.forEach(client -> read(client, OpCode.GET_DATA, "/a", 1));
+        cycle();
+        clients.forEach(client -> assertEquals(1, responses(client)));
+        assertTrue(fixture.memory.outputBytes() < MEGABYTE + 20_000);
+        clients.forEach(client -> unread.closed(client.connection));
+        assertEquals(0, fixture.memory.clientBytes());
+    }
+
+    @Test
+    void onlyAClientThatReadsNothingIsClosed() {
+        create("/a", MEGABYTE);
+        Client stuck = open();
+        Client steady = open();
+        read(stuck, OpCode.GET_DATA, "/a", 1);
+        read(steady, OpCode.GET_DATA, "/a", 1);
+        for (int seconds = 0; seconds < 30; seconds++) {
+            cycle();
+            fixture.clock.forward(1_000);
+            steady.transport.take(1_000);
+        }
+        assertTrue(stuck.transport.isClosed());
+        assertFalse(steady.transport.isClosed());
+        assertEquals(1, fixture.violations.count(Limit.SLOW_CLIENT));
+    }
+
+    @Test
+    void aSlowReaderIsClosedWhenOthersHaveLongWaitedForItsMemory() {
+        create("/a", 5 * MEGABYTE);
+        create("/b", MEGABYTE);
+        Client slow = open();
+        Client other = open();
+        read(slow, OpCode.GET_DATA, "/a", 1);
+        read(other, OpCode.GET_DATA, "/b", 1);
+        for (int seconds = 0; seconds < 8; seconds++) {
+            cycle();
+            assertEquals(seconds > 5, slow.transport.isClosed());
+            fixture.clock.forward(1_000);
+            slow.transport.take(1_000);
+        }
+        assertEquals(1, responses(other));
+    }
+
+    @Test
+    void aPausedClientKeepsItsSession() {
+        Client client = open();
+        paused.awaitMemory(client.connection, MEGABYTE);
+        cycle();
+        assertTrue(client.connection.activity().inThisCycle);
+    }
+
+    @Test
+    void requestsWaitForTheEndOfAnElection() {
+        Client client = open();
+        electing = true;
+        read(client, OpCode.EXISTS, "/", 1);
+        cycle();
+        assertEquals(0, responses(client));
+        electing = false;
+        cycle();
+        assertEquals(1, responses(client));
+    }
+
+    @Test
+    void theWritesOfAClosedConnectionAreExecutedUnlessItWasAbandoned() {
+        Client closed = open();
+        Client abandoned = open();
+        write(closed, 1);
+        write(abandoned, 1);
+        closed.connection.markClosed();
+        abandoned.connection.markClosed();
+        abandoned.connection.abandon();
+        fixture.proposals.pause(true);
+        cycle();
+        assertEquals(List.of(abandoned.connection), emptied);
+        fixture.proposals.pause(false);
+        cycle();
+        assertEquals(List.of(abandoned.connection, closed.connection), emptied);
+        assertEquals(1, fixture.proposals.queue().size());
+    }
+}

@@ -1,0 +1,307 @@
+package io.zookit.pipeline.stage.authenticate;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.lmax.disruptor.EventPoller;
+import com.lmax.disruptor.RingBuffer;
+import io.zookit.model.Id;
+import io.zookit.pipeline.Accounts;
+import io.zookit.pipeline.ManualClock;
+import io.zookit.pipeline.SilentConnection;
+import io.zookit.pipeline.auth.AuthExecutor;
+import io.zookit.pipeline.auth.AuthVerdict;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.pipeline.schedule.RequestEvent;
+import io.zookit.pipeline.stage.authenticate.AuthenticateStage.Packet;
+import io.zookit.pipeline.stage.reply.ReplyStage;
+import io.zookit.pipeline.thread.StateExecutor;
+import io.zookit.spi.MemoryBudget;
+import io.zookit.spi.auth.AuthExchange;
+import io.zookit.spi.auth.AuthScheme;
+import io.zookit.spi.auth.AuthStep;
+import io.zookit.spi.transport.PeerFacts;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class AuthenticateStageTest {
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int PATIENCE_SECONDS = 60;
+
+    private final ManualClock clock = new ManualClock(0);
+    private final RingBuffer<RequestEvent> ring = RingBuffer.createMultiProducer(RequestEvent::new, 64);
+    private final EventPoller<RequestEvent> poller = ring.newPoller();
+    private final BlockingQueue<AuthVerdict> verdicts = new LinkedBlockingQueue<>();
+    private final StateExecutor executor = new StateExecutor(this::takeVerdicts, Runnable::run);
+    private final ReplyStage replies = Accounts.replies();
+    private final MemoryAccount memory =
+            new MemoryAccount(new MemoryLimits(MemoryBudget.of(64 << 20), 1 << 20, 4_096, 1 << 20, true));
+    private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
+
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final BlockingQueue<String> interrupted = new LinkedBlockingQueue<>();
+    private final CountDownLatch allHang = new CountDownLatch(AuthExecutor.THREADS_MAX);
+
+    private final AuthenticateStage stage = new AuthenticateStage(
+            ring,
+            executor,
+            Map.of(
+                    "quick", new Steps("quick", () -> credentials -> new AuthStep.Identities(text(credentials))),
+                    "deaf", new Steps("deaf", () -> this::hangWhateverComes),
+                    "slow", new Steps("slow", () -> this::hangUntilInterrupted),
+                    "sum", new Steps("sum", Sum::new),
+                    "throws", new Steps("throws", () -> AuthenticateStageTest::fail),
+                    "silent", new Steps("silent", () -> null)),
+            List.of(),
+            clock,
+            TIMEOUT_MILLIS,
+            this::thread);
+
+    AuthenticateStageTest() {
+        ring.addGatingSequences(poller.getSequence());
+    }
+
+    @AfterEach
+    void stop() {
+        released.countDown();
+        stage.close();
+    }
+
+    private Thread thread(Runnable work) {
+        Thread thread = new Thread(work, "auth");
+        thread.setDaemon(true);
+        threads.add(thread);
+        return thread;
+    }
+
+    private void takeVerdicts() {
+        try {
+            poller.poll((event, sequence, endOfBatch) -> verdicts.add(event.verdict()));
+        } catch (Exception impossible) {
+            throw new AssertionError(impossible);
+        }
+    }
+
+    private ClientConnection client() {
+        return new ClientConnection(1, new SilentConnection(), replies, List.of(), 0);
+    }
+
+    private ClientConnection send(ClientConnection client, String scheme, String credentials) {
+        stage.begin(client, new Packet(-4, scheme, credentials.getBytes(StandardCharsets.UTF_8), false), memory);
+        return client;
+    }
+
+    @Test
+    void pendingCredentialsAreChargedAndLongOnesLeaveRoomForOrdinaryOnes() throws Exception {
+        String credentials = "x".repeat(1 << 20);
+        for (int i = 0; i < 30; i++) {
+            send(client(), "slow", credentials);
+        }
+        assertEquals(15, memory.accountedBytes() >> 20);
+        assertEquals(15, stage.denials());
+        send(client(), "quick", "ann");
+        assertEquals("ann", verdict().proved().get(0).id());
+
+        stage.denyTimedOut(clock.monotonicMillis() + TIMEOUT_MILLIS, replies);
+        assertEquals(0, memory.accountedBytes());
+    }
+
+    private AuthVerdict verdict() throws InterruptedException {
+        AuthVerdict verdict = verdicts.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        assertNotNull(verdict, "no verdict");
+        return verdict;
+    }
+
+    private static String text(byte[] credentials) {
+        return new String(credentials, StandardCharsets.UTF_8);
+    }
+
+    private AuthStep hangWhateverComes(byte[] credentials) {
+        allHang.countDown();
+        while (released.getCount() > 0) {
+            try {
+                released.await();
+            } catch (InterruptedException ignored) {
+                interrupted.add("deaf");
+            }
+        }
+        return new AuthStep.Identities("late");
+    }
+
+    private AuthStep hangUntilInterrupted(byte[] credentials) {
+        try {
+            released.await();
+        } catch (InterruptedException late) {
+            interrupted.add("slow");
+        }
+        return new AuthStep.Identities("late");
+    }
+
+    private static AuthStep fail(byte[] credentials) {
+        if (text(credentials).equals("error")) {
+            throw new StackOverflowError("the secret " + text(credentials));
+        }
+        throw new IllegalStateException("the secret " + text(credentials));
+    }
+
+    @Test
+    void hangingSchemeDoesNotBlockOtherSchemes() throws InterruptedException {
+        for (int i = 0; i < 20; i++) {
+            send(client(), "deaf", "x");
+        }
+        assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        send(client(), "quick", "alice");
+        assertEquals(List.of(new Id("quick", "alice")), verdict().proved());
+        assertEquals(
+                AuthExecutor.THREADS_MAX,
+                threads.stream()
+                        .filter(thread -> thread.getName().equals("auth-deaf"))
+                        .count());
+    }
+
+    @Test
+    void aTimeoutClosesTheConnectionAndInterruptsTheThread() throws InterruptedException {
+        SilentConnection transport = new SilentConnection();
+        send(new ClientConnection(1, transport, replies, List.of(), 0), "slow", "x");
+        stage.denyTimedOut(TIMEOUT_MILLIS - 1, replies);
+        assertFalse(transport.isClosed());
+        assertEquals(TIMEOUT_MILLIS, stage.nextDeadlineMillis());
+        for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
+            send(client(), "deaf", "x");
+        }
+        assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        stage.denyTimedOut(TIMEOUT_MILLIS, replies);
+        assertTrue(transport.isClosed());
+        assertEquals(0, transport.pendingBytes(), "a response would end the session");
+        assertEquals(Long.MAX_VALUE, stage.nextDeadlineMillis());
+        List<String> who = new ArrayList<>();
+        for (int i = 0; i < 1 + AuthExecutor.THREADS_MAX; i++) {
+            who.add(interrupted.poll(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        }
+        assertTrue(who.contains("slow") && who.contains("deaf"), who::toString);
+        released.countDown();
+        send(client(), "quick", "alice");
+        assertEquals(
+                List.of(new Id("quick", "alice")), verdict().proved(), "a verdict that comes too late does not count");
+    }
+
+    /** A denial would end the session of a client whose credentials may be right. */
+    @Test
+    void aClientThatOnlyQueuesLosesItsConnectionAlone() throws InterruptedException {
+        for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
+            send(client(), "deaf", "x");
+        }
+        assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        SilentConnection queued = new SilentConnection();
+        send(new ClientConnection(1, queued, replies, List.of(), 0), "deaf", "x");
+        stage.denyTimedOut(TIMEOUT_MILLIS, replies);
+        assertTrue(queued.isClosed());
+        assertEquals(0, queued.pendingBytes());
+    }
+
+    @Test
+    void schemeExceptionDeniesImmediatelyAndHidesItsMessage() throws InterruptedException {
+        send(client(), "throws", "exception");
+        assertEquals(
+                "the scheme failed: java.lang.IllegalStateException at ",
+                String.valueOf(verdict().reason()).replaceFirst("(?<= at ).*", ""));
+        send(client(), "throws", "error");
+        String reason = String.valueOf(verdict().reason());
+        assertTrue(reason.contains("StackOverflowError at ") && !reason.contains("secret"), reason);
+        send(client(), "silent", "x");
+        assertEquals("the scheme failed: begin returned null", verdict().reason());
+        send(client(), "gone", "x");
+        assertEquals("there is no such scheme", verdict().reason());
+    }
+
+    @Test
+    void anExchangeGoesOnWithTheNextPacketOfItsScheme() throws InterruptedException {
+        ClientConnection client = client();
+        send(client, "sum", "a");
+        AuthVerdict first = verdict();
+        assertNull(first.reason());
+        assertEquals(List.of(), first.proved());
+        assertArrayEquals("a?".getBytes(StandardCharsets.UTF_8), first.token());
+        send(client, "sum", "b");
+        AuthVerdict second = verdict();
+        assertEquals(List.of(new Id("sum", "ab")), second.proved());
+        assertArrayEquals("!".getBytes(StandardCharsets.UTF_8), second.token());
+
+        send(client, "sum", "c");
+        assertArrayEquals("c?".getBytes(StandardCharsets.UTF_8), verdict().token(), "a new exchange");
+        send(client, "quick", "alice");
+        verdict();
+        send(client, "sum", "d");
+        assertArrayEquals("d?".getBytes(StandardCharsets.UTF_8), verdict().token(), "another scheme came between");
+    }
+
+    /** Wants two packets. */
+    private static final class Sum implements AuthExchange {
+        private String first = "";
+
+        @Override
+        public AuthStep step(byte[] credentials) {
+            if (first.isEmpty()) {
+                first = text(credentials);
+                return new AuthStep.Continue((first + "?").getBytes(StandardCharsets.UTF_8));
+            }
+            return new AuthStep.Identities(first + text(credentials));
+        }
+
+        @Override
+        public byte[] finalToken() {
+            return "!".getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    /** A scheme that is nothing but its exchanges. */
+    private record Steps(String scheme, Supplier<AuthExchange> exchanges) implements AuthScheme {
+        @Override
+        public AuthExchange begin(PeerFacts peer) {
+            return exchanges.get();
+        }
+
+        @Override
+        public boolean valid(String id) {
+            return true;
+        }
+
+        @Override
+        public boolean matches(String identity, String expression) {
+            return identity.equals(expression);
+        }
+
+        @Override
+        public boolean expandsAuth() {
+            return true;
+        }
+    }
+
+    @Test
+    void aLongTicketIsVerifiedWhileOtherPluginsHoldAllTheirMemory() throws Exception {
+        memory.chargePlugin(64 << 20);
+        String ticket = "x".repeat(12_000);
+        for (int i = 0; i < 100; i++) {
+            send(client(), "quick", ticket);
+            assertEquals(ticket, verdict().proved().get(0).id());
+        }
+        assertEquals(64 << 20, memory.accountedBytes());
+    }
+}
