@@ -36,6 +36,11 @@ if ! command -v helm > /dev/null; then
   export PATH="$PATH:$tools/helm/bin"
 fi
 
+if ! command -v actionlint > /dev/null; then
+  install_from_conda_forge actionlint actionlint=1.7.12
+  export PATH="$PATH:$tools/actionlint/bin"
+fi
+
 for jdk in /usr/lib/jvm/*; do
   if grep -qs '^JAVA_VERSION="25[."]' "$jdk/release"; then
     JAVA25_HOME="${JAVA25_HOME:-$jdk}"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the tracked shell scripts and the JavaScript. Needs git, ShellCheck and Node.js.
+# Lints the tracked shell scripts, the GitHub workflow and the JavaScript. Needs git, ShellCheck, actionlint and Node.js.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -8,6 +8,8 @@ cd "$(dirname "$0")/.."
   git ls-files '*.sh'
   git grep -InE '^#!.*[/ ](ba|da)?sh( |$)' | awk -F: '$2 == 1 { print $1 }'
 } | sort -u | grep -vxFf .ci/shellcheck-exempt.txt | tr '\n' '\0' | xargs -0 shellcheck
+
+actionlint
 
 # Each biome.json selects the files.
 for directory in plugins/console site; do

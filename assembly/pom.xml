@@ -347,6 +347,10 @@
                                          source tree. -->
                                     <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/*.service"/>
                                 </copy>
+                                <!-- Pages of the source tree are not shipped, so a link to one becomes its path. -->
+                                <replaceregexp flags="g" encoding="UTF-8" match="\[([^\]]+)\]\((?:\.\./)*((?:modules|assembly|site)/[^)#]+|CONTRIBUTING\.md)[^)]*\)" replace="\1 (`\2` in the sources)">
+                                    <fileset dir="${distribution.directory}" includes="*.md,docs/**/*.md"/>
+                                </replaceregexp>
                                 <!-- A list that needs non-default plugins has a configuration file next to it, such as minimal.cfg. -->
                                 <concat destfile="${distribution.directory}/conf/zoo_sample.cfg" append="true" fixlastline="true">
                                     <fileset dir="plugins" includes="${distribution}.cfg"/>

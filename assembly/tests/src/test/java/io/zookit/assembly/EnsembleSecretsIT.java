@@ -73,7 +73,7 @@ class EnsembleSecretsIT {
             try (Client client = Client.connect(ensemble.connectString(), LONG_MILLIS)) {
                 long session = client.zk().getSessionId();
                 assertArrayEquals(compatible(session), client.zk().getSessionPasswd());
-                for (String use : List.of("take", "make", "require")) {
+                for (String use : List.of("accept", "issue", "require")) {
                     for (Member restarted : ensemble.members()) {
                         restarted.end();
                         ensemble.start(restarted.id(), "session.secretFile=" + secret, "session.secretUse=" + use);

@@ -12,6 +12,7 @@ import java.lang.module.ModuleReference;
 import java.lang.module.ResolvedModule;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,22 @@ import org.junit.jupiter.api.Test;
 /** What lies where in a distribution. */
 class LayoutIT {
     private final Distribution distribution = Distribution.built();
+
+    @Test
+    void everyLinkInTheShippedPagesHasItsTarget() throws IOException {
+        Pattern link = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
+        List<Path> targets = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(distribution.directory())) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                link.matcher(Files.readString(page))
+                        .results()
+                        .forEach(found -> targets.add(page.resolveSibling(found.group(1))));
+            }
+        }
+        assertTrue(targets.size() > 100, targets::toString);
+        assertEquals(List.of(), targets.stream().filter(Files::notExists).toList());
+    }
 
     @Test
     void libContainsOnlyTheServerAndItsDependencies() {

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.assembly.FaultSchedule.MemberPlan;
 import io.zookit.assembly.FaultSchedule.Software;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -42,10 +45,24 @@ class RollingUpgradeIT {
         Member first = run.ensemble().awaitFollower();
         remaining.remove(first);
         replace(run, first, target);
+        assertStatusShowsTwoBuilds(run.ensemble(), first);
         run.execute(FaultStep.untilProgress(new Fault(Fault.Kind.KILL, Fault.Target.LEADER)));
         for (Member member : remaining) {
             replace(run, member, target);
         }
+    }
+
+    private static void assertStatusShowsTwoBuilds(Ensemble ensemble, Member replaced) throws Exception {
+        ensemble.awaitServes(replaced.id());
+        String status = ToolRun.tool(Path.of("."), Map.of(), "status", "--timeout", "20", ensemble.connectString())
+                .text();
+        long versions = Pattern.compile("\\S+-zookit-\\S+")
+                .matcher(status)
+                .results()
+                .map(found -> found.group())
+                .distinct()
+                .count();
+        assertEquals(2, versions, status);
     }
 
     private static void replace(FaultRun run, Member member, Distribution target) throws Exception {

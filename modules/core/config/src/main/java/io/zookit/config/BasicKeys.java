@@ -137,7 +137,7 @@ final class BasicKeys {
                     "4lw.commands.whitelist",
                     text("commands, separated by commas, or *"),
                     "srvr",
-                    "The enabled four-letter commands. srvr is always enabled."),
+                    "The enabled four-letter commands. srvr and memb are always enabled."),
             prefixed(
                             "electionPortBindRetry",
                             number(0, Integer.MAX_VALUE, "").orDefault(),

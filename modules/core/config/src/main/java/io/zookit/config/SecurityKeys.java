@@ -125,8 +125,8 @@ final class SecurityKeys {
                     "session.secretUse",
                     TEXT,
                     "require",
-                    "The stage of a rolling migration to session.secretFile. take issues old passwords and"
-                            + " accepts both kinds, make issues new ones and accepts both, and require accepts only new ones."),
+                    "The stage of a rolling migration to session.secretFile. accept (or take) issues old passwords and"
+                            + " accepts both kinds, issue (or make) issues new ones and accepts both, and require accepts only new ones."),
             file(
                     "gateway.trusted.N",
                     text("ip:ADDRESS, ip:ADDRESS/BITS or x509:IDENTITY"),

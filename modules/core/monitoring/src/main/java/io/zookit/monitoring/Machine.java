@@ -4,6 +4,7 @@ import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.spi.metrics.Metric;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides information about the server's process and host. It is queried again for each command that needs it. Methods
@@ -60,6 +61,11 @@ public interface Machine {
 
     /** Returns the file descriptor limit of the process, or -1 if the operating system does not report it. */
     long openFilesMax();
+
+    /** Returns the commit from which the server was built, or {@code null} if it is unknown. Returns immediately. */
+    default @Nullable String commit() {
+        return null;
+    }
 
     /** Returns the server id of an ensemble member. Returns immediately. */
     default long serverId() {

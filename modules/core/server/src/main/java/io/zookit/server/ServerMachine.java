@@ -25,6 +25,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Supplies the information on the host, JVM, configuration and data files that four-letter commands report. */
 final class ServerMachine implements Machine {
@@ -55,6 +56,7 @@ final class ServerMachine implements Machine {
 
     private static final int NEARLY_FULL_PERCENT = 92;
 
+    private final @Nullable String commit = ServerVersion.commit().orElse(null);
     private final FullCollections collections =
             new FullCollections(MemoryBudget.ofThisJvm().heapBytes() / 100 * NEARLY_FULL_PERCENT);
     private final Config config;
@@ -157,6 +159,11 @@ final class ServerMachine implements Machine {
         return self.addresses().stream()
                 .map(address -> Integer.toString(port.applyAsInt(address)))
                 .collect(Collectors.joining("|"));
+    }
+
+    @Override
+    public @Nullable String commit() {
+        return commit;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 
 /** The version strings that the server reports. */
@@ -35,10 +36,19 @@ final class ServerVersion {
     }
 
     static String revision(Properties recorded) {
-        String commit = recorded.getProperty("commit", "");
+        return "Build " + recorded.getProperty("build") + ", commit "
+                + commit(recorded).orElse("unknown");
+    }
+
+    /** Returns the commit of the sources, if it is known. */
+    static Optional<String> commit() {
+        return commit(read("revision.properties"));
+    }
+
+    private static Optional<String> commit(Properties recorded) {
         // A build without Git metadata leaves a placeholder.
-        boolean known = !commit.isEmpty() && !commit.startsWith("$");
-        return "Build " + recorded.getProperty("build") + ", commit " + (known ? commit : "unknown");
+        return Optional.of(recorded.getProperty("commit", ""))
+                .filter(commit -> !commit.isEmpty() && !commit.startsWith("$"));
     }
 
     /** Returns the Zookit version, or {@code development} if the code is not packaged. */

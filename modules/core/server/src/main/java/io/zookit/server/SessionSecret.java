@@ -63,11 +63,11 @@ final class SessionSecret {
         String use = config.text(USE_KEY).orElse("");
         return switch (use) {
             case "require" -> keyed;
-            case "make" -> SessionPasswords.mixed(keyed, SessionPasswords.compatible());
-            case "take" -> SessionPasswords.mixed(SessionPasswords.compatible(), keyed);
+            case "issue", "make" -> SessionPasswords.mixed(keyed, SessionPasswords.compatible());
+            case "accept", "take" -> SessionPasswords.mixed(SessionPasswords.compatible(), keyed);
             default ->
                 throw new StartException(
-                        List.of(USE_KEY + ": \"" + use + "\" is not take, make or require; omit it for require"));
+                        List.of(USE_KEY + ": \"" + use + "\" is not accept, issue or require; omit it for require"));
         };
     }
 

@@ -34,6 +34,8 @@ public final class MemberStatus {
         /** The mode as {@code srvr} reports it; absent if the member serves no clients. */
         ROLE,
         VERSION,
+        /** The commit from which the member was built, which tells builds with the same version apart. */
+        COMMIT,
         /** The last applied zxid. */
         ZXID,
         /** The epoch of the member's leader. */

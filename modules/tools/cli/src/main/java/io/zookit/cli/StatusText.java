@@ -11,6 +11,7 @@ import io.zookit.status.MemberStatus.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +44,9 @@ final class StatusText {
         if (timed) {
             lines.add(TextTable.time(status.timeMillis()));
         }
-        lines.addAll(TextTable.lines(
-                Stream.concat(Stream.of(HEADINGS), status.members().stream().map(StatusText::row))
-                        .toList()));
+        lines.addAll(TextTable.lines(Stream.concat(
+                        Stream.of(HEADINGS), status.members().stream().map(member -> row(member, status.members())))
+                .toList()));
         if (!status.elections().isEmpty()) {
             lines.add("");
             lines.add("Recent elections:");
@@ -60,7 +61,7 @@ final class StatusText {
         return lines;
     }
 
-    private static List<String> row(Member member) {
+    private static List<String> row(Member member, List<Member> all) {
         MemberStatus report = member.report();
         Long zxid = report.number(Field.ZXID);
         return List.of(
@@ -76,8 +77,20 @@ final class StatusText {
                 bytes(report.number(Field.HEAP_HEADROOM_BYTES)),
                 bytes(report.number(Field.DISK_HEADROOM_BYTES)),
                 cell(report.text(Field.DIGEST)),
-                cell(report.text(Field.VERSION)).replaceFirst(COMMIT_HASH, ""),
+                version(report, all),
                 TextTable.age(report.number(Field.HISTORY_SECONDS)));
+    }
+
+    /** Appends the commit if another member has the same version, but is a different build. */
+    private static String version(MemberStatus report, List<Member> all) {
+        String version = report.text(Field.VERSION);
+        String commit = report.text(Field.COMMIT);
+        boolean isAmbiguous = commit != null
+                && all.stream()
+                        .map(Member::report)
+                        .anyMatch(other -> Objects.equals(version, other.text(Field.VERSION))
+                                && !commit.equals(other.text(Field.COMMIT)));
+        return cell(version).replaceFirst(COMMIT_HASH, "") + (isAmbiguous ? "+" + cell(commit) : "");
     }
 
     private static String cell(@Nullable Object value) {

@@ -31,6 +31,7 @@ final class MemberStatusReport {
                 .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
                 .set(Field.RELAY, "true")
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
+                .set(Field.COMMIT, facts.options().description().machine().commit())
                 .set(Field.ZXID, facts.lastZxid())
                 .set(
                         Field.CLIENTS,
