@@ -33,6 +33,7 @@ public final class TokenFile {
     static final int BYTES_MAX = 64 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);
+    private static final String BYTE_ORDER_MARK = "\\xef\\xbb\\xbf";
     private static final long POLL_MILLIS = 500;
 
     private final Path file;
@@ -95,7 +96,9 @@ public final class TokenFile {
             if (content.length > BYTES_MAX) {
                 throw new IOException("it exceeds " + BYTES_MAX + " bytes");
             }
-            String text = new String(content, StandardCharsets.ISO_8859_1).strip();
+            String text = new String(content, StandardCharsets.ISO_8859_1)
+                    .replaceFirst("^" + BYTE_ORDER_MARK, "")
+                    .strip();
             if (text.isEmpty()) {
                 throw new IOException("it is empty");
             }

@@ -50,6 +50,11 @@ class TokenFileTest extends SessionWithoutSocket {
     }
 
     @Test
+    void aByteOrderMarkIsNotPartOfTheToken() throws IOException {
+        assertEquals("one", text(open(write("\uFEFFone\r\n")).token()));
+    }
+
+    @Test
     void thePreviousTokenOutlastsAnUnusableFile() throws IOException {
         TokenFile file = open(write("one"));
         Path path = write("");

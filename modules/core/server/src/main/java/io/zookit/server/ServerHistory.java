@@ -283,7 +283,7 @@ final class ServerHistory implements HistoryAccess, MemberJob {
         IndexDirectory indexes = indexes(archive);
         if (indexes != null) {
             indexes.retain(archive.segments());
-            indexes.failure().ifPresent(LOG::warn);
+            indexes.failure().ifPresent(warning -> LOG.warn("{}", warning));
         }
     }
 

@@ -161,8 +161,8 @@ public final class ZookitServer implements AutoCloseable {
         LOG.info("Using the data in {}", storage.location());
         LocalToolJobs tools = new LocalToolJobs();
         tools.listen(config, new NamedThreads(name, "tools"), running);
-        DataDirectories.outdatedApacheData(config).forEach(LOG::warn);
-        UnencodedData.warnings(config).forEach(LOG::warn);
+        DataDirectories.outdatedApacheData(config).forEach(warning -> LOG.warn("{}", warning));
+        UnencodedData.warnings(config).forEach(warning -> LOG.warn("{}", warning));
 
         ServerIdentity identity = ServerIdentity.of(config);
         InProcessTransport transport = new InProcessTransport(sockets);

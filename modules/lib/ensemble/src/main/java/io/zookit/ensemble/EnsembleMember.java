@@ -215,7 +215,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
             now.times().checkPhase(now.node(), cycleMillis);
             quorumLoss
                     .at(cycleMillis, now.node().phase(), now.node().membership(), now.node()::votersSilentSince)
-                    .ifPresent(LOG::warn);
+                    .ifPresent(warning -> LOG.warn("{}", warning));
         }
     }
 

@@ -202,7 +202,9 @@ public final class ServerTls {
      * check, is called periodically.
      */
     public synchronized void warnIfExpiring() {
-        current.certificate().flatMap(own -> expiry.at(clock.wallMillis(), own)).ifPresent(LOG::warn);
+        current.certificate()
+                .flatMap(own -> expiry.at(clock.wallMillis(), own))
+                .ifPresent(warning -> LOG.warn("{}", warning));
     }
 
     /** Returns the protocol, cipher suite and client authentication settings. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,8 @@ final class SigningKeys implements Lifecycle {
 
     private volatile long nextReadMillis = Long.MIN_VALUE;
     private volatile long lastSuccessMillis = Long.MIN_VALUE;
+    private volatile long readStartMillis;
+    private volatile boolean hasHadKeys;
     private @Nullable Thread refresher;
 
     // Guarded by the lock.
@@ -80,9 +83,12 @@ final class SigningKeys implements Lifecycle {
         return cache;
     }
 
-    /** Returns why no token can be verified, or empty if there is a key. */
+    /**
+     * Returns why this server has not been able to verify any token yet. A later withdrawal of all keys affects every member
+     * at once, and must not take them away from the clients of other schemes.
+     */
     Optional<String> readinessFailure() {
-        return cache.size() > 0
+        return hasHadKeys
                 ? Optional.empty()
                 : Optional.of("there is no usable token signing key; see the server's log");
     }
@@ -124,9 +130,11 @@ final class SigningKeys implements Lifecycle {
         }
     }
 
-    /** Reads the keys, unless another thread is doing so. */
+    /** Reads the keys, or waits briefly for another thread that is doing so. */
     void refresh() {
-        if (!reading.tryLock()) {
+        long nowMillis = context.clock().monotonicMillis();
+        if (!tryBeginRead(nowMillis)) {
+            awaitRead(nowMillis);
             return;
         }
         try {
@@ -135,6 +143,9 @@ final class SigningKeys implements Lifecycle {
             KeySet set = source.read();
             lastSuccessMillis = context.clock().monotonicMillis();
             cache.update(set.keys(), lastSuccessMillis);
+            if (cache.size() > 0) {
+                hasHadKeys = true;
+            }
             requested.forEach(id -> unknown.put(id, true));
             log(set);
         } catch (IOException | ParseException | GeneralSecurityException | RuntimeException e) {
@@ -143,6 +154,27 @@ final class SigningKeys implements Lifecycle {
                     + " known keys");
         } finally {
             reading.unlock();
+        }
+    }
+
+    /** Synchronized, so that a thread that finds a read in progress also sees when it began. */
+    @SuppressWarnings("LockNotBeforeTry") // The caller unlocks.
+    private synchronized boolean tryBeginRead(long nowMillis) {
+        boolean begins = reading.tryLock();
+        if (begins) {
+            readStartMillis = nowMillis;
+        }
+        return begins;
+    }
+
+    /** Waits only during the first second of a read, so that a slow issuer cannot occupy all authentication threads. */
+    private void awaitRead(long nowMillis) {
+        try {
+            if (reading.tryLock(readStartMillis + PAUSE_MILLIS - nowMillis, TimeUnit.MILLISECONDS)) {
+                reading.unlock();
+            }
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -106,7 +106,7 @@ class KeyRulesTest {
         assertTrue(scheme.keys().readinessFailure().isEmpty());
         publishAfter(1);
         assertFalse(alice.lasts().getAsBoolean());
-        assertFalse(scheme.keys().readinessFailure().isEmpty());
+        assertTrue(scheme.keys().readinessFailure().isEmpty(), "the member still serves the other schemes");
         assertFalse(exchange.reauthenticateWhen().getAsBoolean());
 
         publishAfter(1, RSA_KEY);

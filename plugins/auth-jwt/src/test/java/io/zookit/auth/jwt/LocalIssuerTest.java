@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -55,6 +56,7 @@ class LocalIssuerTest {
     private final TestClock clock = new TestClock(Tokens.NOW);
     private final AtomicInteger requests = new AtomicInteger();
     private volatile String published = Tokens.jwks(RSA_KEY);
+    private volatile Runnable beforeResponse = () -> {};
     private HttpsServer issuer;
     private Map<String, String> settings;
     private JwtScheme scheme;
@@ -92,6 +94,7 @@ class LocalIssuerTest {
         issuer.setHttpsConfigurator(new HttpsConfigurator(tls));
         issuer.createContext("/jwks", exchange -> {
             requests.incrementAndGet();
+            beforeResponse.run();
             byte[] body = published.getBytes(UTF_8);
             exchange.sendResponseHeaders(
                     "Bearer own".equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 200 : 403,
@@ -145,6 +148,25 @@ class LocalIssuerTest {
         published = Tokens.jwks(EC_KEY);
         assertEquals(List.of("alice"), login(EC_KEY).ids());
         assertTrue(old.lasts().getAsBoolean());
+        assertEquals(2, requests.get());
+    }
+
+    @Test
+    void aLoginWaitsForTheReadThatAnotherLoginHasStarted() throws Exception {
+        create().start();
+        published = Tokens.jwks(EC_KEY);
+        FutureTask<AuthStep.Identities> second = new FutureTask<>(() -> login(EC_KEY));
+        beforeResponse = () -> {
+            // Setting the clock back extends the wait, so that the test does not depend on the speed of the response.
+            clock.forward(Duration.ofMinutes(-1));
+            Thread thread = new Thread(second);
+            thread.start();
+            while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+                Thread.yield();
+            }
+        };
+        assertEquals(List.of("alice"), login(EC_KEY).ids());
+        assertEquals(List.of("alice"), second.get().ids());
         assertEquals(2, requests.get());
     }
 

@@ -90,7 +90,7 @@ final class PeerAuthenticator {
     void start(PeerThreads threads) {
         PeerTls files = tls;
         if (files != null) {
-            nameMismatch().ifPresent(LOG::warn);
+            nameMismatch().ifPresent(warning -> LOG.warn("{}", warning));
             threads.start("key-files", () -> watch(files));
         }
     }

@@ -31,7 +31,12 @@ final class PathsAuthorizer implements Authorizer, Lifecycle {
     }
 
     private Policy read() throws IOException {
-        return Policy.parse(file.toString(), Files.readAllLines(file));
+        Policy read = Policy.parse(file.toString(), Files.readAllLines(file));
+        if (read.ruleCount() == 0) {
+            // The file may be in the middle of a replacement.
+            throw new IllegalArgumentException(file + " has no rule. To deny everything, write: / - world:anyone");
+        }
+        return read;
     }
 
     @Override

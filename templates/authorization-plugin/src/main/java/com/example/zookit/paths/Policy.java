@@ -25,8 +25,12 @@ record Policy(Map<String, Map<Id, Integer>> rules, int pathLengthMax) {
     static Policy parse(String file, List<String> lines) {
         Map<String, Map<Id, Integer>> rules = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            if (line.isEmpty() || line.startsWith("#")) {
+            // Some editors begin a file with a byte order mark.
+            String line = lines.get(i)
+                    .replace("\uFEFF", "")
+                    .replaceFirst("(^|\\s)#.*", "")
+                    .strip();
+            if (line.isEmpty()) {
                 continue;
             }
             // The messages do not quote the line, because it may contain a password hash.
@@ -44,8 +48,16 @@ record Policy(Map<String, Map<Id, Integer>> rules, int pathLengthMax) {
                 // Any client can log in under any digest user name, so only the hash identifies it.
                 throw new IllegalArgumentException(where + "expected digest:USER:HASH");
             }
-            rules.computeIfAbsent(rule.group(1), path -> new HashMap<>())
-                    .merge(identity, bits(rule.group(2)), (one, other) -> one | other);
+            if (identity.scheme().equals("ip") && identity.id().contains("/")) {
+                throw new IllegalArgumentException(
+                        where + "expected a single address, because identities match exactly");
+            }
+            Map<Id, Integer> ofPath = rules.computeIfAbsent(rule.group(1), path -> new HashMap<>());
+            ofPath.merge(identity, bits(rule.group(2)), (one, other) -> one | other);
+            if (ofPath.containsValue(0) && ofPath.values().stream().anyMatch(granted -> granted != 0)) {
+                throw new IllegalArgumentException(
+                        where + "the rules of a path add up, so - cannot deny what another rule grants");
+            }
         }
         return new Policy(
                 rules, rules.keySet().stream().mapToInt(String::length).max().orElse(0));

@@ -112,14 +112,31 @@ class PathsAuthorizerTest extends AuthorizerContract {
     @Test
     void anInvalidLineIsRejectedWithItsNumber() throws IOException {
         PathsAuthorizer authorizer = started("/ r sasl:bob");
-        for (String line :
-                List.of("/ r", "/ r bob", "/ x sasl:bob", "a r sasl:bob", "/a/ r sasl:bob", "/ r digest:bob")) {
+        for (String line : List.of(
+                "/ r",
+                "/ r bob",
+                "/ x sasl:bob",
+                "a r sasl:bob",
+                "/a/ r sasl:bob",
+                "/ r digest:bob",
+                "/ r ip:10.0.0.0/8")) {
             write("# first", line);
             String message = assertThrows(IllegalArgumentException.class, authorizer::prepareReload)
                     .getMessage();
             assertTrue(message.contains("line 2: "), message);
         }
         assertTrue(bobReads(authorizer, "/"));
+    }
+
+    @Test
+    void aByteOrderMarkAndCommentsAreIgnored() throws IOException {
+        assertTrue(bobReads(started("\uFEFF# first", "/ r sasl:bob  # reads everything\r"), "/"));
+    }
+
+    @Test
+    void aPolicyThatWouldNotDoWhatItSaysIsRejected() {
+        assertThrows(IllegalArgumentException.class, () -> started("/ r world:anyone", "/ - sasl:bob"));
+        assertThrows(IllegalArgumentException.class, () -> started("# no rule"));
     }
 
     @Test

@@ -50,8 +50,8 @@ public final class AuthInfo {
     private final List<IdentityGrant> grants;
     private final Map<Id, Authentication> authentications = new LinkedHashMap<>(2);
 
-    /** The identities that have expired and were not renewed, oldest first. */
-    private final Set<Id> lapsed = new LinkedHashSet<>(0);
+    /** The identities that have expired and were not renewed, oldest first, each with its {@link Authentication#user}. */
+    private final Map<Id, Id> lapsed = new LinkedHashMap<>(0);
 
     /** The schemes for which the client has sent expired credentials, and no valid ones since. */
     private final Set<String> expiredSchemes = new HashSet<>(0);
@@ -70,6 +70,9 @@ public final class AuthInfo {
     /** The validity checks of the credentials for one identity, newest first. */
     private static final class Authentication {
         private final ArrayDeque<BooleanSupplier> checks = new ArrayDeque<>(1);
+
+        /** The first identity of the latest login with this one, or {@code null} if that user has logged in again without it. */
+        private @Nullable Id user;
 
         void add(BooleanSupplier lasts) {
             if (checks.peekFirst() == PERMANENT) {
@@ -117,13 +120,28 @@ public final class AuthInfo {
                 || characters(authentications.keySet()) + characters(added) > CHARACTERS_MAX) {
             return false;
         }
+        if (!proved.isEmpty()) {
+            renewed(proved.get(0));
+        }
         for (Id id : proved) {
-            authentications.computeIfAbsent(id, absent -> new Authentication()).add(lasts);
+            Authentication authentication = authentications.computeIfAbsent(id, absent -> new Authentication());
+            authentication.add(lasts);
+            authentication.user = proved.get(0);
             lapsed.remove(id);
             expiredSchemes.remove(id.scheme());
         }
         changed();
         return true;
+    }
+
+    /** Stops waiting for a user's earlier identities, such as a group that the new credentials no longer have. */
+    private void renewed(Id user) {
+        lapsed.values().removeIf(user::equals);
+        for (Authentication earlier : authentications.values()) {
+            if (user.equals(earlier.user)) {
+                earlier.user = null;
+            }
+        }
     }
 
     /** Records that the client has sent expired credentials, as it does when it reconnects before a renewal. */
@@ -172,13 +190,16 @@ public final class AuthInfo {
         for (var entries = authentications.entrySet().iterator(); entries.hasNext(); ) {
             var entry = entries.next();
             if (entry.getValue().hasEnded()) {
-                lapsed.add(entry.getKey());
+                Id user = entry.getValue().user;
+                if (user != null) {
+                    lapsed.put(entry.getKey(), user);
+                }
                 entries.remove();
             }
         }
         if (authentications.size() < before) {
             while (lapsed.size() > IDENTITIES_MAX) {
-                lapsed.remove(lapsed.iterator().next());
+                lapsed.remove(lapsed.keySet().iterator().next());
             }
             changed();
         }
@@ -186,9 +207,9 @@ public final class AuthInfo {
 
     private void changed() {
         identities = null;
-        lapsedSchemes = lapsed.stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
+        lapsedSchemes = lapsed.keySet().stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
         heapBytes = (long) IDENTITY_BYTES * (authentications.size() + lapsed.size())
-                + Character.BYTES * (characters(authentications.keySet()) + characters(lapsed));
+                + Character.BYTES * (characters(authentications.keySet()) + characters(lapsed.keySet()));
         for (Authentication authentication : authentications.values()) {
             heapBytes += (long) CHECK_BYTES * authentication.checks.size();
         }

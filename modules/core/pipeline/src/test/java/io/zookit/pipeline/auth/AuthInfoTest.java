@@ -89,6 +89,30 @@ class AuthInfoTest {
     }
 
     @Test
+    void aGroupThatARenewalHasDroppedIsNotAwaited() {
+        Id group = new Id("token", "@team");
+        for (boolean renewsInTime : List.of(true, false)) {
+            AuthInfo client = new AuthInfo(List.of(), List.of());
+            AtomicBoolean first = new AtomicBoolean(true);
+            client.add(List.of(ALICE, group), first::get);
+            first.set(renewsInTime);
+            client.add(List.of(ALICE), valid::get);
+            first.set(false);
+            assertEquals(List.of(ALICE), client.identities());
+            assertFalse(client.awaitsRenewal());
+        }
+    }
+
+    @Test
+    void theLoginOfAnotherUserIsNoRenewal() {
+        authInfo.add(List.of(ALICE), valid::get);
+        authInfo.add(List.of(BOB), () -> true);
+        valid.set(false);
+        assertEquals(List.of(ADDRESS, BOB), authInfo.identities());
+        assertTrue(authInfo.awaitsRenewal());
+    }
+
+    @Test
     void expiredCredentialsBesideValidOnesNeedNoRenewal() {
         List<Acl> acl = List.of(new Acl(Permissions.READ, ALICE));
         authInfo.addExpired("token");
