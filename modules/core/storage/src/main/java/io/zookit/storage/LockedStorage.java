@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.Stream;
 
 /** Creates and locks the two directories of a storage while it is open, and reports their free space. */
 final class LockedStorage implements ForwardingStorage {
@@ -36,15 +37,37 @@ final class LockedStorage implements ForwardingStorage {
 
     @Override
     public synchronized void open() {
+        if (Files.exists(data.resolve(LOCK)) && !Files.isDirectory(log)) {
+            throw new StorageException(
+                    "the log directory " + log + " is missing, although " + data
+                            + " has been used. Correct dataLogDir, or mount its volume."
+                            + " If the log is lost for good, create that directory",
+                    null);
+        }
         try {
-            lock(data);
+            // The log comes first, so that a used data directory proves that there has been a log directory.
             lock(log);
+            lock(data);
             sharesVolume = FreeSpace.isSameVolume(data, log);
         } catch (IOException e) {
             throw new StorageException(
                     "cannot create and lock " + location() + ": " + e + "; make the server's user the owner", e);
         }
         wrapped.open();
+    }
+
+    /** See {@link StorageAdapters#isInUse}. A lock that this user may not take counts as free. */
+    static boolean isLocked(Path directory) throws IOException {
+        try (Stream<Path> files = Files.find(directory, 2, (file, attributes) -> file.endsWith(LOCK))) {
+            for (Path file : files.filter(Files::isWritable).toList()) {
+                try (ExclusiveFileLock lock = ExclusiveFileLock.tryLock(file)) {
+                    if (lock == null) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
     }
 
     private void lock(Path directory) throws IOException {

@@ -10,6 +10,7 @@ import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.storage.codec.EncodedStorage;
 import io.zookit.storage.framed.FramedStorage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -26,6 +27,11 @@ public final class StorageAdapters {
         Path log = context.logDirectory().resolve(provider.id() + "-log");
         ByteStorage plugin = Objects.requireNonNull(bytes.byteStorage(context), "byteStorage returned null");
         return new LockedStorage(new FramedStorage(plugin, data, log, context.clock()), data, log);
+    }
+
+    /** Returns whether another process has opened a {@link ByteStorage} in a directory, or directly below it. */
+    public static boolean isInUse(Path directory) throws IOException {
+        return LockedStorage.isLocked(directory);
     }
 
     /** Returns an unopened storage that passes the content of another unopened one through a codec. */

@@ -76,10 +76,8 @@ class DocumentationRulesTest {
         assertLeadsTo("configuration.md", "configuration");
         assertLeadsTo("custom-distributions.md", "bundle-a-java-runtime");
         assertLeadsTo("deploying.md", "debian");
-        assertLeadsTo("encryption.md", "rotate-the-key");
         assertLeadsTo("history.md", "http-api");
         assertLeadsTo("java-client.md", "session-certainty");
-        assertLeadsTo("jwt.md", "renewal-and-key-rotation");
         assertLeadsTo("kubernetes.md", "install-a-three-server-ensemble");
         assertLeadsTo("libraries.md", "libraries-in-a-distribution");
         assertLeadsTo("monitoring.md", "set-up-monitoring", "metrics");

@@ -37,7 +37,7 @@ class LockRulesTest {
         List<String> violations = new ArrayList<>();
         Path pipeline = SourceTree.root().resolve("modules/core/pipeline/target/classes/io/zookit/pipeline");
         for (String folder : SourceTree.REPLICA) {
-            List<Path> files = SourceTree.filesBelow(pipeline.resolve(folder), ".class");
+            List<Path> files = SourceTree.filesBelow(pipeline.resolve(folder.replace('.', '/')), ".class");
             assertFalse(files.isEmpty(), folder);
             files.forEach(file -> scan(file, violations));
         }

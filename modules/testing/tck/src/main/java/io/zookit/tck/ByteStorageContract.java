@@ -2,6 +2,7 @@ package io.zookit.tck;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.BlobStore;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -149,6 +152,49 @@ public abstract class ByteStorageContract {
                     assertContent(blobs, NAME, 300, 20, 8);
                     assertContent(blobs, NEIGHBOR, 400, 7);
                 });
+    }
+
+    @Test
+    void deletingABlobFreesItsSpace() throws Exception {
+        int parts = 16;
+        withEachStore(
+                blobs -> {
+                    byte[] bytes = new byte[1 << 20];
+                    for (int part = 0; part < parts; part++) {
+                        new Random(part).nextBytes(bytes);
+                        blobs.append(NAME, (long) part * bytes.length, bytes.clone());
+                    }
+                    blobs.sync(NAME);
+                },
+                blobs -> blobs.delete(NAME));
+        try (Stream<Path> files = Files.walk(directory)) {
+            long left = files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+            assertTrue(
+                    left < parts << 19, left + " bytes remain after the deletion, so a purge would not free the disk");
+        }
+    }
+
+    @Test
+    void theValuesOutliveTheLog() throws Exception {
+        byte[] value = {1, 2, 3, 4};
+        ByteStorage first = newPlugin();
+        try {
+            first.open(subdirectory("data"), subdirectory("log"));
+            append(first.log(), NAME, 100);
+            first.put("position", value);
+        } finally {
+            first.close();
+        }
+        ByteStorage second = newPlugin();
+        try {
+            second.open(subdirectory("data"), subdirectory("empty-log"));
+            assertArrayEquals(value, second.get("position"), "the values must be in the data directory");
+            assertEquals(0, second.log().length(NAME), "the log must be in the log directory, apart from the values");
+        } finally {
+            second.close();
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.lang.module.FindException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Requires;
@@ -72,9 +73,17 @@ final class ServerProcess implements AutoCloseable {
         }
         port = found;
         // Forward the plugin's output to the test, so that the pipe does not fill up.
-        Thread printer = new Thread(() -> lines.lines().forEach(System.out::println), "output of a server");
+        Thread printer = new Thread(() -> forward(lines), "output of a server");
         printer.setDaemon(true);
         printer.start();
+    }
+
+    private static void forward(BufferedReader lines) {
+        try {
+            lines.lines().forEach(System.out::println);
+        } catch (UncheckedIOException closed) {
+            // Killing the process closes its output.
+        }
     }
 
     /** Kills the process when the test has waited too long for an operation. */

@@ -21,6 +21,7 @@ final class DiskByteStorage implements ByteStorage, BlobStore {
 
     private final DiskCalls disk;
     private Path directory;
+    private DiskByteStorage log;
 
     DiskByteStorage(DiskCalls disk) {
         this.disk = disk;
@@ -32,13 +33,19 @@ final class DiskByteStorage implements ByteStorage, BlobStore {
 
     @Override
     public void open(Path dataDirectory, Path logDirectory) throws IOException {
-        directory = disk.createDirectories(dataDirectory);
+        log = new DiskByteStorage(disk);
+        log.use(logDirectory);
+        use(dataDirectory);
+    }
+
+    private void use(Path given) throws IOException {
+        directory = disk.createDirectories(given);
         disk.forceDirectory(directory);
     }
 
     @Override
     public BlobStore log() {
-        return this;
+        return log;
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.RealDisk;
 import io.zookit.model.Acl;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.storage.ByteStorage;
@@ -17,11 +18,16 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageAdapters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +48,7 @@ class FramedStorageTest extends ByteStorageContract {
 
             @Override
             public ByteStorage byteStorage(PluginContext context) {
-                return new DiskByteStorage(disk);
+                return new DiskByteStorage(new RealDisk(false));
             }
         };
     }
@@ -106,6 +112,27 @@ class FramedStorageTest extends ByteStorageContract {
     }
 
     @Test
+    void theArchiveOfALogThatCannotBeOpenedHasTheRecordsBeforeTheDamage() {
+        try (Storage storage = open()) {
+            writeThreeSegments(storage);
+            records.write(storage.log(), 10, 11, 100);
+        }
+        disk.damage(LogRecords.record(10, 100));
+        List<Long> read = new ArrayList<>();
+        try (Storage storage = DiskByteStorage.framed(disk)) {
+            assertThrows(CorruptStorageException.class, storage::open);
+            StorageArchive archive = storage.archive().orElseThrow();
+            assertThrows(CorruptStorageException.class, () -> archive.segments().forEach(segment -> {
+                LogReader reader = archive.read(segment).orElseThrow();
+                while (reader.next()) {
+                    read.add(reader.zxid());
+                }
+            }));
+        }
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L), read);
+    }
+
+    @Test
     void aMissingSegmentFailsOnlyTheReadersThatNeedIt() throws IOException {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
@@ -148,6 +175,22 @@ class FramedStorageTest extends ByteStorageContract {
         try (Storage storage = open()) {
             records.assertIn(storage.log());
         }
+    }
+
+    @Test
+    void aChangedLogDirectoryIsAConfigurationErrorAndNoDamage() throws IOException {
+        Path data = directory.resolve("data");
+        try (Storage storage = PluginUnderTest.create(provider(), Map.of(), data, directory.resolve("log"))) {
+            storage.open();
+            assertTrue(StorageAdapters.isInUse(data));
+        }
+        assertFalse(StorageAdapters.isInUse(data));
+        try (Storage storage = PluginUnderTest.create(provider(), Map.of(), data, directory.resolve("typo"))) {
+            assertEquals(
+                    StorageException.class,
+                    assertThrows(StorageException.class, storage::open).getClass());
+        }
+        assertFalse(Files.exists(directory.resolve("typo")));
     }
 
     @Test

@@ -112,11 +112,11 @@ final class PurgeCommand extends ToolCommand {
     }
 
     private int purgeFiles(DataLocation data) throws InterruptedException {
+        Optional<LocalServer> running = LocalServer.of(data);
         Integer done = purgeBeside(data, main(), out());
         if (done != null) {
             return done;
         }
-        Optional<LocalServer> running = LocalServer.of(data);
         if (running.isPresent()) {
             EnsemblePurge purge = new EnsemblePurge((id, query) -> running.get().run(query), out(), quiet);
             List<Long> local = List.of(EnsemblePurge.LOCAL);

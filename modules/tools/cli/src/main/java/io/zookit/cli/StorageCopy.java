@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.config.Config;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
@@ -67,13 +68,25 @@ final class StorageCopy {
                 Files.createDirectories(counterpart(place.config().dataDir())),
                 Files.createDirectories(counterpart(place.config().dataLogDir())));
         try (Storage copy = new DataLocation(place.text(), config).load(tools)) {
-            copy.open();
+            try {
+                copy.open();
+            } catch (CorruptStorageException damaged) {
+                // A history query reads up to the damage, and reports it.
+                if (!withHistory || copy.archive().isEmpty()) {
+                    throw damaged;
+                }
+            }
             return reader.apply(copy);
         }
     }
 
     private void copyAll() throws IOException {
         for (Path path : place.paths()) {
+            if (StorageAdapters.isInUse(path)) {
+                throw new ToolException(
+                        path
+                                + " is in use by a server that has no socket for tools; see its log. Use --server, or stop it.");
+            }
             try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                     Files.copy(file, counterpart(file));

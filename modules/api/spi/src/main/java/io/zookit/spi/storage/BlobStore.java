@@ -42,6 +42,6 @@ public interface BlobStore {
      */
     void truncate(String name, long length) throws Exception;
 
-    /** Durably and atomically deletes a blob, if it exists. */
+    /** Durably and atomically deletes a blob, if it exists, and returns its space to the file system, for example by a compaction. */
     void delete(String name) throws Exception;
 }

@@ -35,7 +35,14 @@ public final class SocketListener implements AutoCloseable {
         this.file = file;
         this.channel = channel;
         this.handler = handler;
-        this.thread = threads.newThread(this::serve);
+        this.thread = threads.newThread(() -> {
+            try {
+                serve();
+            } finally {
+                // After an Error, tools must not wait for a socket that nobody serves.
+                close();
+            }
+        });
     }
 
     /** Starts to listen, and replaces the socket that a killed server has left. Only the owner of the process can connect. */
@@ -75,7 +82,10 @@ public final class SocketListener implements AutoCloseable {
 
     /** Stops listening, closes the current connection and deletes the socket. Does not wait for the handler. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (!channel.isOpen()) {
+            return;
+        }
         try {
             channel.close();
             SocketChannel client = current;

@@ -7,7 +7,6 @@ import io.zookit.spi.storage.TransactionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 
 /** A transaction log in {@link LogSegment}s, with one frame for each sync. Thread-safe. */
 final class FramedLog implements TransactionLog {
@@ -20,7 +19,7 @@ final class FramedLog implements TransactionLog {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final Blobs blobs;
-    private final LogIndex index = new LogIndex();
+    private final LogIndex index;
 
     private ByteBuffer batch = ByteBuffer.allocate(BUFFER_BYTES);
     private long appendedZxid;
@@ -30,13 +29,18 @@ final class FramedLog implements TransactionLog {
     private boolean rolled;
     private boolean failed;
 
-    /** Opens the log, and repairs what a crash has left. */
-    FramedLog(Blobs blobs, List<String> repairs) {
+    /** Opens the log, and repairs what a crash has left. If that fails, the index still shows all segments, for a salvage. */
+    FramedLog(Blobs blobs, LogIndex index, List<String> repairs) {
         this.blobs = blobs;
+        this.index = index;
+        index.lastZxid(Long.MAX_VALUE);
         SegmentTruncation.resume(blobs, repairs);
-        for (Matcher name : blobs.list(LogSegment.PREFIX, LogSegment.NAME)) {
-            LogSegment segment = LogSegment.of(name);
-            if (index.all().put(segment.firstZxid(), segment) != null) {
+        List<LogSegment> segments = blobs.list(LogSegment.PREFIX, LogSegment.NAME).stream()
+                .map(LogSegment::of)
+                .toList();
+        segments.forEach(segment -> index.all().put(segment.firstZxid(), segment));
+        for (LogSegment segment : segments) {
+            if (!segment.equals(index.all().get(segment.firstZxid()))) {
                 throw blobs.corrupt(segment.name(), 0, "another segment begins with the same zxid");
             }
         }
@@ -46,10 +50,6 @@ final class FramedLog implements TransactionLog {
         segmentBytes = end.offset();
         isSealed = end.isSealed();
         index.lastZxid(end.zxid());
-    }
-
-    LogIndex index() {
-        return index;
     }
 
     @Override

@@ -52,11 +52,10 @@ public final class FramedStorage implements Storage {
         Blobs segments = new Blobs(inData.read("get the log", plugin::log), new PluginCalls(guard, logDirectory));
         FramedSnapshots snapshots = new FramedSnapshots(
                 new Blobs(inData.read("get the snapshots", plugin::snapshots), inData), values, clock, repairs);
-        // A member needs its epochs and its membership even if the log turns out to be corrupt.
-        archive = new FramedArchive(segments, new LogIndex(), snapshots, values);
-        FramedLog log = new FramedLog(segments, repairs);
-        archive = new FramedArchive(segments, log.index(), snapshots, values);
-        parts = new Parts(log, snapshots, values);
+        // Even if the log turns out to be corrupt, a member needs its epochs, and a salvage needs the intact records.
+        LogIndex index = new LogIndex();
+        archive = new FramedArchive(segments, index, snapshots, values);
+        parts = new Parts(new FramedLog(segments, index, repairs), snapshots, values);
     }
 
     private Parts parts() {
@@ -122,7 +121,7 @@ public final class FramedStorage implements Storage {
         } catch (StorageException failure) {
             LOG.warn("Cannot mark the clean shutdown in the log: {}. No data is lost", failure.getMessage());
         } finally {
-            guard.close(this::closePlugin);
+            guard.close(() -> {}, this::closePlugin);
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.function.Supplier;
  * engine crashes the process if it is closed during a call. Thread-safe.
  */
 public final class CallGuard {
+    private static final long ABORT_MILLIS = 1_000;
+
     private final ClassLoader loader;
     private final AtomicInteger calls = new AtomicInteger();
 
@@ -105,13 +107,18 @@ public final class CallGuard {
         }
     }
 
-    /** Refuses new calls, waits for those in progress, and closes the remaining resources and then the storage. */
-    public synchronized void close(Runnable closeStorage) {
+    /**
+     * Refuses new calls, waits for those in progress, and closes the remaining resources and then the storage.
+     *
+     * @param abortCalls runs each second while calls remain
+     */
+    public synchronized void close(Runnable abortCalls, Runnable closeStorage) {
         closed = true;
         boolean interrupted = false;
         while (calls.get() > 0) {
             try {
-                wait();
+                wait(ABORT_MILLIS);
+                abortCalls.run();
             } catch (InterruptedException notYet) {
                 interrupted = true;
             }

@@ -16,6 +16,9 @@ final class CountingSink implements SnapshotSink {
     private final SnapshotSink next;
     private final CallGuard guard;
     private final AtomicLong count = new AtomicLong();
+    private final Thread reader = Thread.currentThread();
+    private boolean interrupted;
+    private boolean ended;
 
     CountingSink(SnapshotSink next, CallGuard guard) {
         this.guard = guard;
@@ -25,6 +28,22 @@ final class CountingSink implements SnapshotSink {
     private void advance() {
         guard.checkOpen();
         count.setOpaque(count.getPlain() + 1);
+    }
+
+    /** Interrupts the reading thread, unless the read has ended. */
+    synchronized void interrupt() {
+        if (!ended) {
+            interrupted = true;
+            reader.interrupt();
+        }
+    }
+
+    /** Called by the reading thread after the read. Clears an interrupt that was meant only for the read. */
+    synchronized void end() {
+        ended = true;
+        if (interrupted) {
+            Thread.interrupted();
+        }
     }
 
     long count() {

@@ -145,7 +145,8 @@ public final class GuardedStorage implements Storage {
 
     @Override
     public void close() {
-        guard.close(given::close);
+        // The receiver of a snapshot may be waiting for a client that has stopped reading.
+        guard.close(() -> reads.values().forEach(CountingSink::interrupt), given::close);
     }
 
     private record Snapshots(SnapshotStore given, CallGuard guard, Map<Thread, CountingSink> reads)
@@ -172,6 +173,7 @@ public final class GuardedStorage implements Storage {
                 given.read(zxid, counting);
             } finally {
                 reads.remove(Thread.currentThread());
+                counting.end();
                 guard.leave(before);
             }
         }

@@ -1,6 +1,7 @@
 package io.zookit.storage.guard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.spi.storage.LogReader;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** The promise of {@link Storage#close}. */
@@ -50,7 +52,7 @@ class GuardedStorageTest {
         entered.acquire();
         Thread closing = new Thread(storage::close);
         closing.start();
-        while (closing.getState() != Thread.State.WAITING && closing.isAlive()) {
+        while (closing.getState() != Thread.State.TIMED_WAITING && closing.isAlive()) {
             Thread.yield();
         }
         assertThrows(StorageException.class, log::roll);
@@ -78,6 +80,23 @@ class GuardedStorageTest {
         assertEquals(3, calls.size(), calls::toString);
         assertEquals(Set.of("LogReader.close", "SnapshotWriter.close"), Set.copyOf(calls.subList(0, 2)));
         assertEquals("Storage.close", calls.get(2));
+    }
+
+    @Test
+    void closeInterruptsAReceiverThatIsBlocked() throws Exception {
+        SnapshotStore snapshots = storage.snapshots();
+        CompletableFuture<Boolean> staysInterrupted = CompletableFuture.supplyAsync(() -> {
+            Optional<StorageException> failure = SnapshotStore.verify(snapshots, 1, () -> {
+                entered.release();
+                while (!Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                }
+            });
+            return failure.isEmpty() || Thread.currentThread().isInterrupted();
+        });
+        entered.acquire();
+        storage.close();
+        assertFalse(staysInterrupted.get());
     }
 
     @Test
