@@ -56,6 +56,7 @@ final class ClientHandler implements ByteReceiver {
             updateFlow();
         }
         paused = upstream != null && (upstream.hasUnreadRequest() || !upstream.acceptsRequests(windowBytes()));
+        scheduleTick();
         return !paused;
     }
 
@@ -184,6 +185,19 @@ final class ClientHandler implements ByteReceiver {
         if (!isSlow()) {
             links().forEach(MemberLink::resumeReading);
         }
+        scheduleTick();
+    }
+
+    /** Ensures that {@link #tick} runs in time. Call after any event of this client or its links. */
+    void scheduleTick() {
+        gateway.tickBy(deadlineMillis());
+    }
+
+    /** Returns when {@link #tick} has work. Flow control is polled while the buffers exceed the smallest window. */
+    long deadlineMillis() {
+        return upstream == null || isGone() || paused || bufferedBytes > LOW_MEMORY_WINDOW_BYTES
+                ? Ticker.POLL
+                : upstream.deadlineMillis();
     }
 
     void charge() {
@@ -278,6 +292,7 @@ final class ClientHandler implements ByteReceiver {
         if (finish(closedMillis)) {
             gateway.closed(this);
         }
+        scheduleTick();
     }
 
     /**

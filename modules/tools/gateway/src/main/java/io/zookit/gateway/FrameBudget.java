@@ -114,7 +114,12 @@ final class FrameBudget {
             stalled = false;
         }
 
-        /** Releases the reservation of a request that arrives too slowly. Call this regularly. */
+        /** Returns whether an admitted request is still arriving. */
+        boolean isReceiving() {
+            return arrivingBytes > 0;
+        }
+
+        /** Releases the reservation of a request that arrives too slowly. Call this regularly while {@link #isReceiving}. */
         void checkProgress(long nowMillis) {
             if (arrivingBytes == 0) {
                 return;

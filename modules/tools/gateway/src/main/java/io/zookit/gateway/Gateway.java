@@ -24,6 +24,11 @@ final class Gateway implements ConnectionHandler {
     /** The number of sessions that are rebalanced after one query of the members. */
     private static final int REBALANCED_MAX = 200;
 
+    /** The longest time between ticks with clients, which limits the age of the gauges. */
+    private static final int GAUGES_MILLIS = 1_000;
+    /** The time between ticks without clients. They show the liveness probe that the event loop runs. */
+    private static final int IDLE_MILLIS = 10_000;
+
     private final GatewayOptions options;
     private final Transport transport;
     private final long startNanos = System.nanoTime();
@@ -32,16 +37,18 @@ final class Gateway implements ConnectionHandler {
     private final Set<ClientHandler> clients = new LinkedHashSet<>();
     private final Map<String, Long> nextWarningMillis = new HashMap<>();
     private final GatewayMemory memory;
+    private final Ticker ticker;
     private int nextNumber = new SplittableRandom().nextInt();
 
     /** The body of the auth packet with the shared token, or {@code null} for none. */
     private volatile byte @Nullable [] token;
 
     /** @param bytesMax the limit on the requests, responses, watches and credentials that all connections hold */
-    Gateway(GatewayOptions options, Transport transport, long bytesMax) {
+    Gateway(GatewayOptions options, Transport transport, Ticker.Timer timer, long bytesMax) {
         this.options = options;
         this.transport = transport;
         this.memory = new GatewayMemory(clients, bytesMax);
+        this.ticker = new Ticker(transport, timer, this::nowMillis, this::tick);
     }
 
     GatewayOptions options() {
@@ -91,6 +98,7 @@ final class Gateway implements ConnectionHandler {
     public ByteReceiver opened(Connection connection) {
         ClientHandler client = new ClientHandler(this, connection);
         clients.add(client);
+        tickBy(Ticker.POLL);
         if (clients.size() > options.connectionsMax()) {
             client.close("connection_limit", "--max-connections is reached");
         }
@@ -102,6 +110,11 @@ final class Gateway implements ConnectionHandler {
 
     void closed(ClientHandler client) {
         clients.remove(client);
+    }
+
+    /** Ensures that the timers run for a deadline. */
+    void tickBy(long deadlineMillis) {
+        ticker.tickBy(deadlineMillis);
     }
 
     /** Counts a connection that the gateway closes, and logs a limited number of them. */
@@ -116,13 +129,26 @@ final class Gateway implements ConnectionHandler {
                 .log("Closing the connection from {}: {}", peer.remoteAddress(), reason);
     }
 
-    /** Handles the deadlines up to a time; see {@link Ticker}. */
-    void tick(long dueMillis) {
+    /** Handles the deadlines up to a time, and returns the next one; see {@link Ticker}. */
+    private long tick(long dueMillis) {
         clients.removeIf(client -> client.finish(dueMillis));
         clients.forEach(client -> tick(client, dueMillis));
+        publishMetrics(dueMillis);
+        return deadlineMillis();
+    }
+
+    private long deadlineMillis() {
+        long earliest = nowMillis() + (clients.isEmpty() ? IDLE_MILLIS : GAUGES_MILLIS);
+        for (ClientHandler client : clients) {
+            earliest = Math.min(earliest, client.deadlineMillis());
+        }
+        return earliest;
+    }
+
+    private void publishMetrics(long now) {
         long available = members.serving(false) + (options.allowPlainProxy() ? members.serving(true) : 0);
         GatewayMetrics.Census census = new GatewayMetrics.Census();
-        clients.forEach(client -> client.count(census, dueMillis));
+        clients.forEach(client -> client.count(census, now));
         metrics.publish(clients.size(), memory, available, members.all(), census);
     }
 
@@ -145,5 +171,7 @@ final class Gateway implements ConnectionHandler {
                 break;
             }
         }
+        publishMetrics(nowMillis());
+        tickBy(deadlineMillis());
     }
 }

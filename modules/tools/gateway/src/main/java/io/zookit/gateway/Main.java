@@ -16,9 +16,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -59,21 +56,16 @@ public final class Main {
         running.push(transport::close);
         Runtime.getRuntime().addShutdownHook(new Thread(running::close, "zookit-shutdown"));
 
-        Gateway gateway = new Gateway(options, transport, Runtime.getRuntime().maxMemory() / 4);
+        ThreadTimer timer = new ThreadTimer(new NamedThreads("gateway", "timer"));
+        running.push(timer::close);
+        Gateway gateway =
+                new Gateway(options, transport, timer, Runtime.getRuntime().maxMemory() / 4);
         TokenFile tokenFile = options.tokenFile();
         if (tokenFile != null) {
             shareTokens(tokenFile, gateway, running);
         }
         MemberMonitor monitor = new MemberMonitor(options, found -> transport.execute(() -> gateway.update(found)));
         monitor.query();
-        ScheduledExecutorService timer =
-                Executors.newSingleThreadScheduledExecutor(new NamedThreads("gateway", "timer"));
-        running.push(timer::shutdown);
-        var unused = timer.scheduleWithFixedDelay(
-                new Ticker(transport, gateway::nowMillis, gateway::tick),
-                0,
-                Ticker.INTERVAL_MILLIS,
-                TimeUnit.MILLISECONDS);
 
         List<Endpoint> bound = new ArrayList<>();
         String host = options.address();

@@ -95,6 +95,7 @@ final class MemberLink implements ByteReceiver {
         if (listener != null) {
             close(false);
             listener.memberClosed(this);
+            client.scheduleTick();
         }
     }
 

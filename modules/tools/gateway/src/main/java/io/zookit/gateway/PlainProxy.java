@@ -69,6 +69,11 @@ final class PlainProxy implements Upstream {
     }
 
     @Override
+    public long deadlineMillis() {
+        return responded ? Long.MAX_VALUE : startMillis + RESPONSE_TIMEOUT_MILLIS;
+    }
+
+    @Override
     public void tick(long now) {
         if (!responded && now - startMillis > RESPONSE_TIMEOUT_MILLIS) {
             memberClosed(link);

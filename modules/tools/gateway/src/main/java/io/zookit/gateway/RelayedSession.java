@@ -206,6 +206,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     }
 
     @Override
+    public long deadlineMillis() {
+        return share.isReceiving() || hasUnreadRequest() || !relay.isServing() ? Ticker.POLL : relay.deadlineMillis();
+    }
+
+    @Override
     public void tick(long dueMillis) {
         share.checkProgress(dueMillis);
         if (hasUnreadRequest() && !client.isGone()) {

@@ -29,6 +29,9 @@ interface Upstream {
 
     default void tick(long now) {}
 
+    /** Returns when {@link #tick} has work, {@link Ticker#POLL} or {@link Long#MAX_VALUE}. Any other call may change the result. */
+    long deadlineMillis();
+
     /** Starts a move if another member is preferable, and returns whether it did. */
     default boolean rebalance() {
         return false;

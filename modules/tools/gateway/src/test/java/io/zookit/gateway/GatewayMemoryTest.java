@@ -18,7 +18,7 @@ class GatewayMemoryTest {
             GatewayOptions.of(new CommandLine(GatewayOptions.specification()).parseArgs("--servers=localhost:1"));
 
     /** Needs no transport, because no client sends a connect request. */
-    private final Gateway gateway = new Gateway(options, null, 1_000);
+    private final Gateway gateway = new Gateway(options, null, (delayMillis, task) -> {}, 1_000);
 
     @Test
     void onlyTheLargestConnectionIsClosedAtTheLimit() {
