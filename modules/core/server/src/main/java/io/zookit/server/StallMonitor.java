@@ -7,6 +7,7 @@ import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.PluginPages;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,11 +77,14 @@ final class StallMonitor {
     }
 
     private List<TaskSample> sample(Collection<RunningTask> others, ToLongFunction<Thread> progress) {
-        return Stream.of(others, pages.runningTasks(), metrics.runningTasks())
-                .flatMap(Collection::stream)
-                .map(task ->
-                        new TaskSample(task.work(), task.thread(), List.of(task, progress.applyAsLong(task.thread()))))
-                .toList();
+        List<RunningTask> tasks = new ArrayList<>(others);
+        tasks.addAll(pages.runningTasks());
+        tasks.addAll(metrics.runningTasks());
+        List<TaskSample> samples = new ArrayList<>();
+        for (RunningTask task : tasks) {
+            samples.add(new TaskSample(task.work(), task.thread(), List.of(task, progress.applyAsLong(task.thread()))));
+        }
+        return samples;
     }
 
     /** Stops the watchdog and waits for its thread to end, if it was started. */

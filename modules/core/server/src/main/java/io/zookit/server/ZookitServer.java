@@ -11,6 +11,7 @@ import io.zookit.kernel.Surroundings;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.pipeline.Pipeline;
+import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineParts;
@@ -30,6 +31,7 @@ import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageComparison;
 import io.zookit.storage.guard.GuardedStorage;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -186,9 +188,11 @@ public final class ZookitServer implements AutoCloseable {
         pipeline.start(
                 new ClientAddresses(identity.clients(), identity.secureClients(), config.clientPortListenBacklog()));
         stalls.start(
-                () -> Stream.of(pipeline.runningTasks(), workers.runningTasks())
-                        .flatMap(List::stream)
-                        .toList(),
+                () -> {
+                    List<RunningTask> tasks = new ArrayList<>(pipeline.runningTasks());
+                    tasks.addAll(workers.runningTasks());
+                    return tasks;
+                },
                 plugins::holding,
                 plugins::progress,
                 new NamedThreads(name, "standstill-watch"));

@@ -38,6 +38,9 @@ final class StallDetector {
 
     /** Processes one sample of the running tasks, and returns the messages to log. */
     List<String> sample(Collection<TaskSample> tasks) {
+        if (tasks.isEmpty() && stalls.isEmpty()) {
+            return List.of();
+        }
         List<String> messages = new ArrayList<>();
         Map<TaskSample, Stall> current = new HashMap<>();
         for (TaskSample task : tasks) {

@@ -38,6 +38,6 @@ public final class ConcurrentTaskTracker {
 
     /** Returns the tasks that are running. */
     public List<RunningTask> runningTasks() {
-        return List.copyOf(tasks.values());
+        return tasks.isEmpty() ? List.of() : List.copyOf(tasks.values());
     }
 }

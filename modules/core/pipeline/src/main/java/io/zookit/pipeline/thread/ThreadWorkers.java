@@ -5,6 +5,7 @@ import com.lmax.disruptor.BatchEventProcessorBuilder;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +57,12 @@ public final class ThreadWorkers implements Workers {
 
     /** Returns the tasks that the threads are running. Thread-safe. */
     public List<RunningTask> runningTasks() {
-        return busy.stream().flatMap(each -> each.get().stream()).toList();
+        // An idle server runs this once per second, mostly in the interpreter, where streams are slow.
+        List<RunningTask> tasks = new ArrayList<>();
+        for (Supplier<Optional<RunningTask>> thread : busy) {
+            thread.get().ifPresent(tasks::add);
+        }
+        return tasks;
     }
 
     private void run(String role, Job job) {
