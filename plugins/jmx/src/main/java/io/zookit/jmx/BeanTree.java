@@ -59,6 +59,11 @@ final class BeanTree {
         return beans;
     }
 
+    /** Returns whether the last result of {@link #beans} had a bean for each connection. */
+    boolean hasAllConnections() {
+        return connections.isComplete();
+    }
+
     private void member(Map<String, Bean> beans, ResponseCache facts, String id) {
         String root = DOMAIN + "name0=ReplicatedServer_id" + id;
         beans.put(root, bean("The ensemble", BeanKinds.QUORUM, List.of()));

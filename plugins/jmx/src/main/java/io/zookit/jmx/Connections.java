@@ -18,6 +18,7 @@ final class Connections {
     private final ServerClock clock;
     private final int max;
     private Map<Long, Map<?, ?>> bySession = Map.of();
+    private boolean complete;
     private long queriedMillis = Long.MIN_VALUE;
 
     /**
@@ -41,11 +42,17 @@ final class Connections {
         return bySession;
     }
 
+    /** Returns whether the last query was within the limit, which also counts connections without a session. */
+    synchronized boolean isComplete() {
+        return complete;
+    }
+
     private Map<Long, Map<?, ?>> query() {
         ResponseCache facts = new ResponseCache(server);
         Map<Long, Map<?, ?>> found = new LinkedHashMap<>();
         boolean few = facts.find("server_stats", "server_stats", "num_alive_client_connections") instanceof Number count
                 && count.longValue() <= max;
+        complete = few;
         if (few) {
             // Connections to the TLS-only port are in a separate list.
             for (String list : List.of("connections", "secure_connections")) {

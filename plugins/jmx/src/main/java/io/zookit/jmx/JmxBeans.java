@@ -7,6 +7,7 @@ import io.zookit.spi.metrics.WatchedServer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import javax.management.InstanceAlreadyExistsException;
@@ -19,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the registered beans up to date as roles and connections change. A background thread polls the server. It
- * registers nothing until the server has started, so that JMX does not delay startup.
+ * Keeps the registered beans up to date as roles and connections change. A background thread polls the server's change
+ * count, and queries the server after a change. It registers nothing until the server has started, so that JMX does not delay startup.
  */
 final class JmxBeans implements MetricsExporter {
     private static final Logger LOG = LoggerFactory.getLogger(JmxBeans.class);
@@ -28,6 +29,9 @@ final class JmxBeans implements MetricsExporter {
     private static final long START_MILLIS = 1_000;
     /** The maximum number of servers in one process that get a metrics bean. */
     private static final int SERVERS_MAX = 1_000;
+
+    /** The first update after a change may read a connection list that was cached before it. */
+    private static final int UPDATES_PER_CHANGE = 2;
 
     private final boolean enabled;
     private final int connectionsMax;
@@ -37,6 +41,8 @@ final class JmxBeans implements MetricsExporter {
     private final Map<String, ObjectName> registered = new LinkedHashMap<>();
     private @Nullable BeanTree tree;
     private @Nullable ObjectName metrics;
+    private OptionalLong changeCount = OptionalLong.empty();
+    private int pendingUpdates;
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
 
@@ -68,9 +74,7 @@ final class JmxBeans implements MetricsExporter {
     private synchronized void keep(WatchedServer server) {
         try {
             while (!closed) {
-                if (!server.commands().isEmpty()) {
-                    refresh();
-                }
+                poll(server);
                 wait(registered.isEmpty() ? START_MILLIS : REFRESH_MILLIS);
             }
         } catch (InterruptedException ending) {
@@ -78,10 +82,22 @@ final class JmxBeans implements MetricsExporter {
         }
     }
 
-    /** Registers new beans and unregisters obsolete ones. */
-    synchronized void refresh() {
+    /** Updates the beans unless they are known to be current. */
+    synchronized void poll(WatchedServer server) {
+        OptionalLong count = server.changeCount();
+        if (count.isEmpty() || !count.equals(changeCount)) {
+            changeCount = count;
+            pendingUpdates = UPDATES_PER_CHANGE;
+        }
+        if (pendingUpdates > 0 && !server.commands().isEmpty() && refresh()) {
+            pendingUpdates--;
+        }
+    }
+
+    /** Registers new beans and unregisters obsolete ones. Returns whether the set of beans is complete. */
+    synchronized boolean refresh() {
         if (tree == null || closed) {
-            return;
+            return false;
         }
         if (metrics == null) {
             metrics = registerMetrics(tree.metrics());
@@ -91,11 +107,11 @@ final class JmxBeans implements MetricsExporter {
             beans = tree.beans();
         } catch (ServerBusyException busy) {
             LOG.debug("Skipping this update of the JMX beans: {}", busy.getMessage());
-            return;
+            return false;
         } catch (RuntimeException failure) {
             // The next poll may succeed, and a monitoring failure must not affect the server.
             LOG.warn("Cannot update the JMX beans", failure);
-            return;
+            return false;
         }
         for (String name : new ArrayList<>(registered.keySet())) {
             if (!beans.containsKey(name)) {
@@ -107,6 +123,8 @@ final class JmxBeans implements MetricsExporter {
                 register(name, bean);
             }
         });
+        // A name that another server in this process holds may become free.
+        return !beans.isEmpty() && registered.size() == beans.size() && tree.hasAllConnections();
     }
 
     /** Registers the metrics bean under the first free number, because one process can run several servers. */

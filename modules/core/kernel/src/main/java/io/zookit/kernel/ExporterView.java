@@ -17,6 +17,7 @@ import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +72,11 @@ final class ExporterView implements WatchedServer {
     @Override
     public CommandAnswer run(String command, Map<String, String> parameters) {
         return server.run(command, parameters);
+    }
+
+    @Override
+    public OptionalLong changeCount() {
+        return server.changeCount();
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class Statistics {
     private static final long SLOW_SYNC_MILLIS = 1000;
 
     private final OperationCounts operations = new OperationCounts();
+    private final AtomicLong connectionChanges = new AtomicLong();
     private final Summary pauseMillis = new Summary();
     private final Summary readLatency = Summary.ofNanos();
     private final Summary updateLatency = Summary.ofNanos();
@@ -102,7 +103,10 @@ public final class Statistics {
      * @param hadSession false if it carried a four-letter command or its client was refused
      */
     public void countClosed(long bytes, boolean hadSession) {
-        connectionsGone += hadSession ? 1 : 0;
+        if (hadSession) {
+            connectionsGone++;
+            connectionChanges.incrementAndGet();
+        }
         bytesOfGoneConnections += bytes;
     }
 
@@ -128,6 +132,12 @@ public final class Statistics {
     /** Records a sent connect response. */
     public void countConnected() {
         sent++;
+        connectionChanges.incrementAndGet();
+    }
+
+    /** Returns how often a session has connected or disconnected. It is never reset. Thread-safe. */
+    public long connectionChangeCount() {
+        return connectionChanges.get();
     }
 
     /** Records a completed request. */

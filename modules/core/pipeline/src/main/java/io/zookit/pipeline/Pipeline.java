@@ -193,6 +193,13 @@ public final class Pipeline implements AutoCloseable {
         return inspection;
     }
 
+    /** Returns the number of changes of the role, the membership and the set of connected sessions. Thread-safe. */
+    public long changeCount() {
+        return stages.server.role().term()
+                + stages.configNode.changeCount()
+                + stages.server.statistics().connectionChangeCount();
+    }
+
     /** Adds a value to the metric {@code jvm_pause_time_ms}. Only one thread may call this method. */
     public void recordPause(long millis) {
         stages.server.statistics().pauseMillis().add(millis);

@@ -20,7 +20,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ final class ServerWatch implements WatchedServer {
     private volatile @Nullable StateAccess state;
     private volatile @Nullable HistoryAccess history;
     private volatile @Nullable InProcessTransport door;
+    private volatile @Nullable LongSupplier changeCount;
     private volatile List<PluginPages> pages = List.of();
     private volatile Supplier<DataState> dataState = () -> DataState.OK;
     /** The final liveness result, set when the server stops serving: whether the stop was requested, and its reason. */
@@ -54,6 +57,7 @@ final class ServerWatch implements WatchedServer {
         state = pipeline.state();
         door = clients;
         inspection = pipeline.inspection();
+        changeCount = pipeline::changeCount;
     }
 
     /**
@@ -119,6 +123,12 @@ final class ServerWatch implements WatchedServer {
             return Inspection.notServing();
         }
         return command.equals(EnsembleStatusCommand.NAME) ? status.run() : running.run(command, parameters);
+    }
+
+    @Override
+    public OptionalLong changeCount() {
+        LongSupplier count = changeCount;
+        return count == null || end != null ? OptionalLong.empty() : OptionalLong.of(count.getAsLong());
     }
 
     @Override

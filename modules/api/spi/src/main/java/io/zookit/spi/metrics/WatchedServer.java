@@ -6,6 +6,7 @@ import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The interface through which metrics and management plugins access the running server. The name is unrelated to znode
@@ -44,6 +45,15 @@ public interface WatchedServer {
      * @throws ServerBusyException if the server does not respond in time
      */
     CommandAnswer run(String command, Map<String, String> parameters);
+
+    /**
+     * Returns a number that increases when the server's role, the membership or the set of connected sessions changes.
+     * A plugin that polls those can skip its queries while the number stays the same. Returns immediately. Empty during
+     * startup, or if the server does not count such changes.
+     */
+    default OptionalLong changeCount() {
+        return OptionalLong.empty();
+    }
 
     /**
      * Returns administrative access to the server's data. Empty while the server recovers its stored data, or if it

@@ -7,6 +7,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.tree.TreeListener;
 import io.zookit.tree.Znode;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public final class ConfigNodeUpdater {
     private final ReplicaState state;
     private final OutstandingProposals proposals;
     private final ServerClock clock;
+    private final AtomicLong changeCount = new AtomicLong();
     private @Nullable String text;
 
     public ConfigNodeUpdater(ReplicaState state, OutstandingProposals proposals, ServerClock clock) {
@@ -42,10 +44,16 @@ public final class ConfigNodeUpdater {
      */
     public void changed(String members) {
         text = members;
+        changeCount.incrementAndGet();
         long version = version(members);
         if (!proposals.isInFlight(version)) {
             store(members, version);
         }
+    }
+
+    /** Returns how many memberships have been recorded. Thread-safe. */
+    public long changeCount() {
+        return changeCount.get();
     }
 
     /** Restores the znode after a state reload, unless the reloaded value is newer than the reported membership. */

@@ -3,6 +3,7 @@ package io.zookit.pipeline.state;
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.Role;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The server's current role. Only the state thread changes it; any thread may read the role.
@@ -19,7 +20,7 @@ public final class ServerRole {
     private volatile long firstZxid;
     private volatile boolean readOnly;
     private boolean draining;
-    private int term;
+    private final AtomicInteger term = new AtomicInteger();
     private boolean fencesSessions;
 
     /**
@@ -48,7 +49,7 @@ public final class ServerRole {
      */
     public void become(Role next, long epoch, boolean fencing) {
         fencesSessions = fencing;
-        term++;
+        term.incrementAndGet();
         firstZxid = Zxid.of(epoch, 0);
         readOnly = false;
         role = next;
@@ -78,15 +79,13 @@ public final class ServerRole {
 
     /** Enters or leaves read-only mode, which starts a new term. */
     public void readOnly(boolean served) {
-        term++;
+        term.incrementAndGet();
         readOnly = served;
     }
 
-    /**
-     * Returns the term, which increases with each change of role or of read-only mode. Call only on the state thread.
-     */
+    /** Returns the term, which increases with each change of role or of read-only mode. Thread-safe. */
     public int term() {
-        return term;
+        return term.get();
     }
 
     /** Returns whether the server is in read-only mode, in which it serves read-only clients without a leader. */
