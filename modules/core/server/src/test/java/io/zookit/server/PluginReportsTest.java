@@ -3,6 +3,7 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -87,6 +89,23 @@ class PluginReportsTest {
             failure.set(Optional.empty());
             assertTrue(watched.readiness().good());
             assertFalse(status(server).hasUnreadyPlugin());
+        }
+    }
+
+    @Test
+    void theChangeCountFollowsSessionsButNotTheirRequests() {
+        try (ZookitServer server = start(context -> {})) {
+            long started = watched.changeCount().orElseThrow();
+            try (RawClient client = RawClient.open(server.clientAddress())) {
+                assertEquals(0, client.create("/a", "", 0).error());
+                assertEquals(0, client.getData("/a", false).error());
+                assertEquals(started + 1, watched.changeCount().orElseThrow());
+            }
+            assertTimeoutPreemptively(Duration.ofMillis(RawClient.PATIENCE_MILLIS), () -> {
+                while (watched.changeCount().orElseThrow() != started + 2) {
+                    assertTrue(watched.readiness().good());
+                }
+            });
         }
     }
 
