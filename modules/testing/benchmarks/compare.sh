@@ -26,17 +26,20 @@ maven() {
 
 # True when a source of the driver is newer than its classes.
 driver_is_old() {
-  [ ! -f "$here/target/classes/module-info.class" ] \
-    || [ -n "$(find "$here/src/main" -name '*.java' -newer "$here/target/classes/module-info.class" -print -quit)" ]
+  [ ! -f "$here/target/classes/module-info.class" ] || [ ! -f "$here/target/micro.classpath" ] \
+    || [ -n "$(find "$here/src" -name '*.java' -newer "$here/target/classes/module-info.class" -print -quit)" ]
 }
 
 if driver_is_old; then
   echo "building the driver" >&2
-  maven -f "$root/pom.xml" -pl :zookit-benchmarks -am -DskipTests process-classes
+  maven -f "$root/pom.xml" -Pmicro -pl :zookit-benchmarks -am test-compile
   touch "$here/target/classes/module-info.class"
 fi
 java="${JAVA_HOME:+$JAVA_HOME/bin/}java"
-driver=("$java" -p "$here/target/classes" -m io.zookit.benchmarks/io.zookit.benchmarks.Main)
+# The class path has the workloads that use Apache's client. They need JDK modules that the driver does not.
+driver=("$java" -cp "$here/target/test-classes:$(cat "$here/target/micro.classpath")" --add-modules ALL-DEFAULT
+  -Dslf4j.provider=org.slf4j.nop.NOPServiceProvider -Dslf4j.internal.verbosity=ERROR
+  -p "$here/target/classes" -m io.zookit.benchmarks/io.zookit.benchmarks.Main)
 if [ "$help" = yes ]; then
   exec "${driver[@]}" --help
 fi
@@ -44,8 +47,9 @@ if [ "$build" = yes ] || [ ! -x "$zookit/bin/zkServer.sh" ]; then
   echo "building the distribution" >&2
   maven -f "$root/pom.xml" -pl assembly -am -DskipTests package
 fi
-if [ ! -d "$here/target/apache/lib" ]; then
+if [ ! "$here/target/apache/lib" -nt "$here/apache/pom.xml" ]; then
   echo "getting Apache ZooKeeper" >&2
+  rm -rf "$here/target/apache/lib"
   maven -f "$here/apache/pom.xml" dependency:copy-dependencies
 fi
 

@@ -14,7 +14,7 @@
     <name>Zookit modules: benchmarks</name>
     <description>A load driver, a comparison with Apache ZooKeeper, and JMH microbenchmarks.</description>
 
-    <!-- The driver has no dependencies. These are for the JMH benchmarks, which are in the test sources and run with micro.sh. -->
+    <!-- The driver has no dependencies. These are for the JMH benchmarks and the workloads with Apache's client, which are in the test sources. -->
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
@@ -49,6 +49,16 @@
             <scope>test</scope>
         </dependency>
         <dependency>
+            <groupId>org.apache.zookeeper</groupId>
+            <artifactId>zookeeper</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.curator</groupId>
+            <artifactId>curator-recipes</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.openjdk.jmh</groupId>
             <artifactId>jmh-core</artifactId>
             <scope>test</scope>
@@ -80,7 +90,7 @@
     </build>
 
     <profiles>
-        <!-- micro.sh: the class path of the JMH benchmarks as a file. -->
+        <!-- micro.sh and compare.sh: the class path of the test sources as a file. -->
         <profile>
             <id>micro</id>
             <build>

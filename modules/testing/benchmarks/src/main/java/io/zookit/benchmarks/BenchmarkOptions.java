@@ -60,6 +60,8 @@ record BenchmarkOptions(
               --rolling            write pauses and lost sessions during a rolling restart of three servers with 200 clients
               --isolation          read latency of a quiet client beside expensive reads, and beside bulk writes with one slow disk
               --memory             live heap per znode, and restart time after a kill
+              --footprint          memory, CPU time and wakeups of idle servers and gateways, memory after 100,000 sets, CPU time of tools
+              --counts             allocated bytes, system calls and context switches per request, classes at startup and idle wakeups
               --snapshots          write latency, completed snapshots and log to replay, with and without concurrent snapshots
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
               --comeback           the time until all clients of a killed leader are served by the other two servers
@@ -77,35 +79,40 @@ record BenchmarkOptions(
             Options:
               --only LIST          scenarios: get-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
                                    (value bytes, then connections x requests in flight). --all, --load and the profiles also accept
-                                   sessions, watches, children-N, discovery, and get-in-N, set-in-N, create-in-N, delete-in-N and
-                                   list-in-N (directories of N children); the suffix @3 selects three servers. --all also accepts
-                                   the prefix cold-, restart@3, failover@3, and the groups targets, basics and directories.
+                                   sessions, watches, children-N, discovery, curator-lock, curator-cache, shared-session, and
+                                   get-in-N, set-in-N, create-in-N, delete-in-N and list-in-N (directories of N children); the
+                                   suffix @3 selects three servers. --all also accepts the prefix cold-, restart@3, failover@3,
+                                   and the groups targets, basics, clients and directories.
                                    --large accepts restart, follower, snapshot, stall, heap and crash, each with an optional :ROUNDS.
                                    --capacity accepts znodes, values, ephemerals-one, ephemerals-many, watches-one, watches-many,
                                    connections, reconnects, request, listing and missed-log. NAME:SIZE starts the search at a
                                    size, and NAME=SIZE tests only that size
               --heaps LIST         the heap sizes of --capacity in MB (256,1024)
               --results FILE       --capacity appends its figures to this file, and prints the table of the whole file
-              --rounds N           measurements on each server (3; 5 with --all)
+              --rounds N           measurements on each server (3; 5 with --all; 1 with --footprint)
               --seconds N          length of one measurement, such as 0.5 (4; 1 with --all; 20 with --isolation, --large,
-                                   --snapshots and --profile)
-              --warm-up N          longest warm-up of a row in seconds, for --all and the profiles
+                                   --snapshots, --footprint and --profile)
+              --warm-up N          longest warm-up of a row in seconds, for --all, --counts and the profiles; the idle
+                                   time before --footprint measures (30)
               --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
                                    --growth, --large and the profiles only zookit)
-              --server NAME=CMD    defines a server; {config} and {directory} are replaced, and CMD must exec the server
+              --server NAME=CMD    defines a server; {config}, {directory} and {port} are replaced, and CMD must exec the server
               --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
               --set [NAME:]KEY=VALUE    sets a configuration key of all servers, or of the named one; repeatable
               --ports LIST         the loopback client ports for --load
               --pids LIST          the process ids for --load
               --znodes N           znodes loaded by --memory, --snapshots, --growth and --large (1000000)
               --shape NAME         the tree of --large: flat or clickhouse (flat)
-              --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC)
+              --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC; -Xmx1000m with --footprint)
               --directory DIR      parent of the data directories, which selects the disk (target/servers)
               --build              rebuild the distribution
             """;
 
     private static final Pattern SETTING = Pattern.compile("(?:([^:=]+):)?([^:=]+)=(.*)");
     private static final String JAVA_OPTIONS = "-Xmx2g -XX:+UseG1GC";
+
+    /** What the start scripts of both servers use by default. */
+    private static final String DEFAULT_HEAP = "-Xmx1000m";
 
     /** The JVM options that avoid safepoint bias in profiler samples. */
     private static final List<String> PROFILE_OPTIONS =
@@ -123,6 +130,8 @@ record BenchmarkOptions(
         ROLLING,
         ISOLATION,
         MEMORY,
+        FOOTPRINT,
+        COUNTS,
         SNAPSHOTS,
         START,
         COMEBACK,
@@ -139,6 +148,14 @@ record BenchmarkOptions(
                 case ALL -> 1;
                 case LOAD, COMPARE, ENSEMBLE, TLS, GROWTH -> 4;
                 default -> 20;
+            };
+        }
+
+        int defaultRounds() {
+            return switch (this) {
+                case ALL -> 5;
+                case FOOTPRINT -> 1;
+                default -> 3;
             };
         }
 
@@ -176,6 +193,8 @@ record BenchmarkOptions(
                 case "--rolling" -> mode = Mode.ROLLING;
                 case "--isolation" -> mode = Mode.ISOLATION;
                 case "--memory" -> mode = Mode.MEMORY;
+                case "--footprint" -> mode = Mode.FOOTPRINT;
+                case "--counts" -> mode = Mode.COUNTS;
                 case "--snapshots" -> mode = Mode.SNAPSHOTS;
                 case "--start" -> mode = Mode.START;
                 case "--comeback" -> mode = Mode.COMEBACK;
@@ -222,7 +241,7 @@ record BenchmarkOptions(
         for (String setting : settings) {
             servers = withSetting(servers, setting);
         }
-        int rounds = number(values, "--rounds", mode == Mode.ALL ? 5 : 3);
+        int rounds = number(values, "--rounds", mode.defaultRounds());
         String shape = values.getOrDefault("--shape", "flat");
         // Rejects an unknown shape before any server starts.
         TreeShape.named(shape);
@@ -235,7 +254,7 @@ record BenchmarkOptions(
         return new BenchmarkOptions(
                 mode,
                 servers,
-                only == null || hasRows || isCapacity || mode == Mode.LARGE ? standard(mode) : Scenario.parseAll(only),
+                only == null || hasRows || isCapacity || mode == Mode.LARGE ? standard(mode) : scenarios(mode, only),
                 hasRows ? rows(mode, only) : List.of(),
                 rounds,
                 seconds(values.getOrDefault("--seconds", Integer.toString(mode.defaultSeconds()))),
@@ -281,7 +300,7 @@ record BenchmarkOptions(
 
     private static List<SummaryRow> rows(Mode mode, @Nullable String only) {
         if (mode == Mode.ALL) {
-            return SummaryRow.parseAll(only == null ? "basics,targets" : only);
+            return SummaryRow.parseAll(only == null ? "basics,targets,clients" : only);
         }
         String standard = mode == Mode.ENSEMBLE_PROFILE ? Scenario.ENSEMBLE_NAMES : Scenario.STANDARD_NAMES;
         List<SummaryRow> rows = SummaryRow.parseAll(only == null ? standard : only);
@@ -302,7 +321,19 @@ record BenchmarkOptions(
         return ServerCommand.zookit(home, java, javaOptions).named(definition.substring(0, split));
     }
 
+    private static List<Scenario> scenarios(Mode mode, String only) {
+        List<Scenario> scenarios = Scenario.parseAll(only);
+        if (mode == Mode.COUNTS
+                && scenarios.stream().anyMatch(each -> each.workload().makesZnodes())) {
+            throw new IllegalArgumentException("--counts needs scenarios that create no znodes");
+        }
+        return scenarios;
+    }
+
     private static List<Scenario> standard(Mode mode) {
+        if (mode == Mode.COUNTS) {
+            return CountsTrial.SCENARIOS;
+        }
         return mode == Mode.ENSEMBLE || mode == Mode.ENSEMBLE_PROFILE ? Scenario.ENSEMBLE : Scenario.STANDARD;
     }
 
@@ -313,7 +344,9 @@ record BenchmarkOptions(
             List<String> distributions,
             JavaProgram java) {
         List<String> javaOptions = new ArrayList<>(
-                List.of(values.getOrDefault("--java", JAVA_OPTIONS).trim().split(" +", -1)));
+                List.of(values.getOrDefault("--java", mode == Mode.FOOTPRINT ? DEFAULT_HEAP : JAVA_OPTIONS)
+                        .trim()
+                        .split(" +", -1)));
         String standard = mode.isProfile() || mode == Mode.GROWTH || mode == Mode.LARGE
                 ? ServerCommand.ZOOKIT
                 : ServerCommand.ZOOKIT + "," + ServerCommand.APACHE

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Sends the requests that a {@link LoadPlan} specifies and measures the server's performance. The calling thread runs
@@ -59,6 +60,13 @@ public final class LoadDriver implements AutoCloseable {
         return sendExactly(plan, Workload.DELETE, connection -> plan.znodes());
     }
 
+    /** Sends a fixed number of requests, rounded up to the same for each connection, to the znodes that {@link #load} created. */
+    static LoadResult send(LoadPlan plan, int requests) throws IOException {
+        int connections = plan.scenario().connections();
+        int each = (requests + connections - 1) / connections;
+        return sendExactly(plan, plan.scenario().workload(), connection -> plan.znodes(), connection -> each);
+    }
+
     /** Warms up and measures, using the znodes that {@link #load} created. */
     public static LoadResult measure(LoadPlan plan) throws IOException {
         LatencyHistogram histogram = new LatencyHistogram();
@@ -91,13 +99,22 @@ public final class LoadDriver implements AutoCloseable {
     /** Sends one request for each of these znodes. */
     private static LoadResult sendExactly(LoadPlan plan, Workload workload, IntFunction<ZnodeRange> znodesOfConnection)
             throws IOException {
+        return sendExactly(plan, workload, znodesOfConnection, connection -> znodesOfConnection
+                .apply(connection)
+                .count());
+    }
+
+    private static LoadResult sendExactly(
+            LoadPlan plan,
+            Workload workload,
+            IntFunction<ZnodeRange> znodesOfConnection,
+            IntUnaryOperator requestsOfConnection)
+            throws IOException {
         LatencyHistogram histogram = new LatencyHistogram();
         try (LoadDriver driver = new LoadDriver(plan, histogram)) {
             driver.open(workload, znodesOfConnection);
             for (int index = 0; index < driver.connections.size(); index++) {
-                driver.connections
-                        .get(index)
-                        .limit(znodesOfConnection.apply(index).count());
+                driver.connections.get(index).limit(requestsOfConnection.applyAsInt(index));
             }
             LoadMark begin = LoadMark.now(plan.processes());
             driver.sendAll();

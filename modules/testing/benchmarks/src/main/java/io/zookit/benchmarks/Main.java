@@ -45,6 +45,8 @@ final class Main {
                     case ROLLING -> new RollingTrial(options, System.err).run();
                     case ISOLATION -> new IsolationTrial(options, System.err).run();
                     case MEMORY -> new MemoryTrial(options, java, System.err).run();
+                    case FOOTPRINT -> new FootprintTrial(options, System.err).run();
+                    case COUNTS -> new CountsTrial(options, java, System.err).run();
                     case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
                     case START -> new StartTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();

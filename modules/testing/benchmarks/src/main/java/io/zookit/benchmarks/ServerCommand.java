@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * The command that starts a server process. In the arguments and environment, {@code {config}} is replaced with the
- * generated configuration file and {@code {directory}} with its directory. A launcher script must {@code exec} the
+ * generated configuration file, {@code {directory}} with its directory, and {@code {port}} with the client port. A launcher script must {@code exec} the
  * server, because CPU time is read from the process started here.
  *
  * @param name the name used in tables
@@ -82,6 +82,19 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
         return new ServerCommand(ZOOKIT, List.of(script, "start-foreground", "{config}"), environment);
     }
 
+    /** Returns whether the command starts a Zookit distribution. */
+    boolean isZookit() {
+        return environment.containsKey("SERVER_JVMFLAGS");
+    }
+
+    /** Returns the command that runs another script of this Zookit distribution in the same environment. */
+    ServerCommand script(String script, String... arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(words.get(0)).resolveSibling(script).toString());
+        command.addAll(List.of(arguments));
+        return new ServerCommand(name, command, environment);
+    }
+
     /** Returns a copy with another name and an additional environment variable. */
     ServerCommand with(String otherName, String variable, String value) {
         Map<String, String> more = new LinkedHashMap<>(environment);
@@ -130,6 +143,7 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
 
     private static String filled(String text, ServerSite site) {
         return text.replace("{config}", site.config().toString())
-                .replace("{directory}", site.directory().toString());
+                .replace("{directory}", site.directory().toString())
+                .replace("{port}", Integer.toString(site.address().getPort()));
     }
 }

@@ -43,6 +43,11 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         return site;
     }
 
+    /** Formats an address for a connect string. */
+    static String text(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
+    }
+
     Path config() {
         return directory.resolve("zoo.cfg");
     }

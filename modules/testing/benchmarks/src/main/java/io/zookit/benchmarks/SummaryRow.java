@@ -30,6 +30,9 @@ record SummaryRow(
     static final String BASICS =
             "get-100,set-100,set-1k,sequential-100,mixed-100,multi-100,set-100-1x1,get-100@3,failover@3";
 
+    /** The rows that use Apache's Java client. */
+    static final String CLIENTS = "curator-lock@3,curator-cache@3,shared-session@3";
+
     /** The basic operations in small and in large directories. */
     static final String DIRECTORIES = "get-in-10,set-in-10,create-in-10,delete-in-10,list-in-10,"
             + "get-in-40000,set-in-40000,create-in-40000,delete-in-40000,list-in-40000";
@@ -42,6 +45,9 @@ record SummaryRow(
     private static final int WATCHERS = 1_000;
     private static final int DISCOVERY_CLIENTS = 500;
     private static final int DISCOVERY_CHILDREN = 5_000;
+    private static final int LOCK_SESSIONS = 8;
+    private static final int CACHED_ZNODES = 100_000;
+    private static final int SHARING_THREADS = 32;
     private static final int LARGE_DIRECTORY = 1_000;
     private static final Duration LEAD_IN = Duration.ofMillis(200);
     private static final Duration COLD_LEAD_IN = Duration.ofSeconds(1);
@@ -60,14 +66,16 @@ record SummaryRow(
     }
 
     /**
-     * Parses a comma-separated list of rows, which may include the groups {@code targets}, {@code basics} and
+     * Parses a comma-separated list of rows, which may include the groups {@code targets}, {@code basics}, {@code clients} and
      * {@code directories}.
      *
      * @throws IllegalArgumentException if a name is unknown
      */
     static List<SummaryRow> parseAll(String names) {
-        String expanded =
-                names.replace("targets", TARGETS).replace("basics", BASICS).replace("directories", DIRECTORIES);
+        String expanded = names.replace("targets", TARGETS)
+                .replace("basics", BASICS)
+                .replace("clients", CLIENTS)
+                .replace("directories", DIRECTORIES);
         return Stream.of(expanded.split(",", -1))
                 .distinct()
                 .map(SummaryRow::parse)
@@ -132,6 +140,21 @@ record SummaryRow(
                         (target, measured) -> ListingLoad.discover(
                                 target, new ListedDirectory(DISCOVERY_CHILDREN), DISCOVERY_CLIENTS, leadIn, measured),
                         List.of(Figure.MILLIS, Figure.CPU_MILLIS));
+            case "curator-lock" ->
+                warm(
+                        "Curator lock handover, 8 sessions",
+                        new ClientLoad((provider, servers) -> provider.lock(servers, LOCK_SESSIONS), leadIn),
+                        RATE);
+            case "curator-cache" ->
+                warm(
+                        "load a CuratorCache of 100,000 znodes",
+                        new ClientLoad((provider, servers) -> provider.cache(servers, CACHED_ZNODES), Duration.ZERO),
+                        List.of(Figure.MILLIS, Figure.CPU_MILLIS));
+            case "shared-session" ->
+                warm(
+                        "32 threads share a session",
+                        new ClientLoad((provider, servers) -> provider.sharedSession(servers, SHARING_THREADS), leadIn),
+                        List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU));
             default -> scenario(Scenario.parse(name), leadIn);
         };
     }
@@ -164,6 +187,11 @@ record SummaryRow(
 
     private static SummaryRow crash(String name, String title, Kind kind) {
         return new SummaryRow(name, title, ENSEMBLE_SIZE, kind, null, List.of(Figure.MILLIS));
+    }
+
+    /** Returns whether the named server can run this row. A real client needs a tree, which the null server lacks. */
+    boolean runsOn(String server) {
+        return !(window instanceof ClientLoad && server.equals(ServerCommand.NULL));
     }
 
     /**

@@ -67,7 +67,7 @@ final class SummaryTrial {
                 }
                 warmUp(groups, row, limit);
                 for (int round = 1; round <= options.rounds(); round++) {
-                    for (ServerGroup group : groups.next()) {
+                    for (ServerGroup group : next(groups, row)) {
                         add(round, row, group, row.load().on(group, options.measured()));
                     }
                 }
@@ -76,14 +76,19 @@ final class SummaryTrial {
     }
 
     private void warmUp(AlternatingServers<ServerGroup> groups, SummaryRow row, Duration limit) throws IOException {
-        for (ServerGroup group : groups.next()) {
+        for (ServerGroup group : next(groups, row)) {
             progress.printf("warming up %s with %s%n", group.name(), row.name());
             WarmUp.atMost(limit).run(group, List.of(row.load()));
         }
     }
 
+    private static List<ServerGroup> next(AlternatingServers<ServerGroup> groups, SummaryRow row) {
+        return groups.next().stream().filter(group -> row.runsOn(group.name())).toList();
+    }
+
     private void measureCold(SummaryRow row) throws IOException, InterruptedException {
         List<ServerCommand> commands = new ArrayList<>(options.servers());
+        commands.removeIf(command -> !row.runsOn(command.name()));
         for (int round = 1; round <= options.rounds(); round++) {
             for (ServerCommand command : commands) {
                 try (ServerGroup group = ServerGroup.start(command, options.directory(), row.members())) {

@@ -55,6 +55,27 @@ class BenchmarkOptionsTest {
     }
 
     @Test
+    void theNullServerSkipsOnlyTheRowsWithApachesClient() {
+        List<String> skipped = parse("--all").rows().stream()
+                .filter(row -> !row.runsOn(ServerCommand.NULL))
+                .map(SummaryRow::name)
+                .toList();
+        assertEquals(List.of("curator-lock@3", "curator-cache@3", "shared-session@3"), skipped);
+    }
+
+    @Test
+    void theFootprintIsMeasuredWithTheDefaultHeap() {
+        assertEquals(
+                "-Xmx1000m", parse("--footprint").servers().get(0).environment().get("SERVER_JVMFLAGS"));
+    }
+
+    @Test
+    void countsNeedScenariosThatCreateNoZnodes() {
+        assertEquals(1, parse("--counts", "--only", "multi-100").scenarios().size());
+        assertThrows(IllegalArgumentException.class, () -> parse("--counts", "--only", "create-100"));
+    }
+
+    @Test
     void aFurtherServerTakesPartWhenItIsListed() {
         BenchmarkOptions options = parse("--server", "other=run {config} now", "--servers", "other,apache");
         assertEquals(List.of("run", "{config}", "now"), options.servers().get(0).words());
