@@ -43,7 +43,7 @@ if ! (set -C && echo $$ > "$busy") 2> /dev/null; then
 fi
 work="$(mktemp -d)"
 new="$archive.new"
-trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX/client-classes.jsa.new"' EXIT
+trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool}-classes.jsa.new' EXIT
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
 sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
   "$ZOOCFG" > "$work/zoo.cfg"
@@ -88,7 +88,7 @@ export JVMFLAGS SERVER_JVMFLAGS="" ZK_SERVER_HEAP=256
 export ZOO_LOG_DIR="$work/logs" ZOO_LOG_FILE=archive.log ZOO_LOG4J_PROP=INFO,CONSOLE,ROLLINGFILE ZOO_CLASS_ARCHIVE=none JMXDISABLE=true
 export ZOOLIBDIR ZOOPLUGINDIR CLASSPATH="$ZOO_LOGGING_CLASSPATH"
 [ -z "${JAVA_HOME:-}" ] || export JAVA_HOME
-unset ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
+unset ZOO_FOOTPRINT ZOO_DATADIR_AUTOCREATE_DISABLE ZOO_NOEXEC ZOOPIDFILE
 JVMFLAGS="$JVMFLAGS -XX:DumpLoadedClassList=$new.list -Xlog:class+load=debug:file=$new.log:none:filecount=0" \
   "$ZOOBINDIR/zkServer.sh" --config "$work" start-foreground "$work/zoo.cfg" > "$work/output" 2>&1 &
 server=$!
@@ -110,9 +110,14 @@ exec 3>&-
 # A restart reads a snapshot, and writing one loads most of the same classes. The server takes it while the clients below run.
 request="$work/data/snapshot-request"
 [ ! -d "$work/data" ] || : > "$request"
-# The command line for clients has an archive of its own, of one command with this server.
+# zkCli.sh and zkTool.sh each have an archive of their own, of one command with this server.
 client="$ZOOKEEPER_PREFIX/client-classes.jsa"
-rm -f "$client.new"
+tool="$ZOOKEEPER_PREFIX/tool-classes.jsa"
+rm -f "$client.new" "$tool.new"
+run_tool() {
+  JVMFLAGS="" CLIENT_JVMFLAGS="$1" "$ZOOBINDIR/zkTool.sh" --config "$work" status "127.0.0.1:$port" > /dev/null 2>&1
+}
+run_tool "-XX:DumpLoadedClassList=$new.tool"
 JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new -Xlog:cds=off -Xlog:cds+dynamic=off" \
   "$ZOOBINDIR/zkCli.sh" --config "$work" -server "127.0.0.1:$port" get -s /zookeeper/config > /dev/null 2>&1
 printf '%s\n' "create /archive" "set /archive data" "delete /archive" |
@@ -162,6 +167,13 @@ if ! dump_with_plugin_classes && ! dump "$new.list"; then
   tail -n 20 "$work/output" >&2
   exit 1
 fi
+# Only a static archive can hold picocli, whose class files have an old version. It cannot if a listed lambda, or its class, links it.
+if ! grep -Esv '^@.*(picocli/|io/zookit/cli/Main )' "$new.tool" > "$new.tool.list" ||
+  ! run_tool "-XX:+UseG1GC -Xshare:dump -XX:SharedClassListFile=$new.tool.list -XX:SharedArchiveFile=$tool.new"; then
+  rm -f "$tool.new"
+fi
+# zkTool.sh takes its archive for current if the server's is.
+rm -f "$tool"
 chmod u+w "$new"
 printf '\n%s\n' "$class_archive_trailer" >> "$new"
 # Root may make it for a server of another user, and with a umask of its own.
@@ -169,5 +181,7 @@ chmod a=r "$new"
 # Java trusts what is in it, so all of it is on the disk before it counts.
 sync "$new" 2> /dev/null || sync
 mv -f "$new" "$archive"
-# Without this one zkCli.sh only starts more slowly.
-[ ! -f "$client.new" ] || { chmod a+r "$client.new" && mv -f "$client.new" "$client"; }
+# Without these, the tools only start more slowly.
+for file in "$client" "$tool"; do
+  [ ! -f "$file.new" ] || { chmod a+r "$file.new" && { sync "$file.new" 2> /dev/null || sync; } && mv -f "$file.new" "$file"; }
+done

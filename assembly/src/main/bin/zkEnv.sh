@@ -13,6 +13,7 @@
 #   CLASSPATH                  more jars for logging, such as an encoder that logback.xml names; they may lie in lib/ too
 #   ZOOLIBDIR, ZOOPLUGINDIR    lib/ and plugins/ when they are kept elsewhere
 #   ZOO_CLASS_ARCHIVE          none: no archive of classes is used, and none is made after the first start
+#   ZOO_FOOTPRINT              small: the server and the gateway use less memory, and have a lower peak throughput
 # DIR/zookeeper-env.sh and DIR/java.env are read in this order, before the defaults are filled in.
 
 # Another script may source this file to get JAVA and CLASSPATH, with ZOOBINDIR unset or relative.
@@ -195,18 +196,94 @@ read_flags() {
   [ -z "$flag" ] || user_flags+=("$flag")
 }
 
+# Examines user_flags and the variables that Java reads itself. Fills all_user_flags with all those options, and heap_megabytes with the maximum
+# heap, or with 0 if it is unknown. Sets user_initial_heap, user_selects_collector and user_tunes_collector if the options do that.
+inspect_user_flags() {
+  local flag heap=""
+  user_initial_heap=""
+  user_selects_collector=""
+  user_tunes_collector=""
+  heap_megabytes=0
+  # Java applies them in this order.
+  read -r -d '' -a all_user_flags <<< "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${user_flags[*]} ${_JAVA_OPTIONS:-}" || true
+  for flag in "${all_user_flags[@]}"; do
+    flag="${flag//[\"\']/}"
+    case "$flag" in
+      -Xmx*) heap="${flag#-Xmx}" ;;
+      -XX:MaxHeapSize=*) heap="${flag#*=}" ;;
+      -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:InitialRAM*) user_initial_heap=yes ;;
+      -XX:+UseG1GC) user_selects_collector=yes ;;
+      # A file of options may configure the collector too.
+      -XX:?Use*GC | -XX:?AggressiveHeap | -Xgc* | @* | -XX:Flags=* | -XX:VMOptionsFile=*) user_selects_collector=yes user_tunes_collector=yes ;;
+      -Xmn* | -XX:*NewSize* | -XX:OldSize=* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy*) user_tunes_collector=yes ;;
+    esac
+  done
+  [[ "$heap" =~ ^([0-9]+)([kKmMgGtT]?)$ ]] || return 0
+  heap_megabytes=$((10#${BASH_REMATCH[1]}))
+  case "${BASH_REMATCH[2]}" in
+    "") heap_megabytes=$((heap_megabytes >> 20)) ;;
+    [kK]) heap_megabytes=$((heap_megabytes >> 10)) ;;
+    [gG]) heap_megabytes=$((heap_megabytes << 10)) ;;
+    [tT]) heap_megabytes=$((heap_megabytes << 20)) ;;
+  esac
+}
+
+# Returns whether the user's options set the -XX option of this name. Call after inspect_user_flags.
+user_sets() {
+  [[ " ${all_user_flags[*]} " == *-XX:"$1"=* || " ${all_user_flags[*]} " == *-XX:[+-]"$1"[!A-Za-z]* ]]
+}
+
+# Adds -XX options to java_command, except those that the user sets: the command line would override JAVA_TOOL_OPTIONS and JDK_JAVA_OPTIONS.
+add_default_options() {
+  local option name
+  for option in "$@"; do
+    name="${option#-XX:}"
+    name="${name#[+-]}"
+    user_sets "${name%%=*}" || java_command+=("$option")
+  done
+}
+
+# Adds the default options of a long-running JVM to java_command. Call after inspect_user_flags.
+add_daemon_options() {
+  case "${ZOO_FOOTPRINT:-default}" in
+    default) ;;
+    # Only the fast compiler runs.
+    small) user_sets TieredCompilation || add_default_options -XX:TieredStopAtLevel=1 ;;
+    *)
+      echo "ZOO_FOOTPRINT=$ZOO_FOOTPRINT is not valid. Use small or default." >&2
+      exit 2
+      ;;
+  esac
+  # By default the optimizing compiler inlines most of the request path into each of its callers. These limits more than halve its CPU time,
+  # so a process reaches full speed sooner.
+  add_default_options -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
+  # Startup runs many methods and short loops that are never needed again. Optimizing them would compete with the startup for the CPU.
+  add_default_options -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=60000 \
+    -XX:Tier4BackEdgeThreshold=400000
+  # Before Java 25, a thread wakes 20 times per second to update some of the counters that jstat shows.
+  [ "$JAVA_FEATURE_VERSION" -ge 25 ] || add_default_options -XX:PerfDataSamplingInterval=1000
+}
+
+# Adds options to java_command that let the heap start small and grow with the load. By default it starts at 1/64 of the machine's memory,
+# and garbage soon makes most of that resident. The argument "serial" asks for the collector that needs the least memory of its own.
+add_small_heap_options() {
+  local initial=32
+  [ -z "$user_tunes_collector" ] || return 0
+  if [ "${1:-}" = serial ] && [ -z "$user_selects_collector" ]; then
+    java_command+=(-XX:+UseSerialGC)
+    initial=8
+  fi
+  if [ -z "$user_initial_heap" ] && [ "$heap_megabytes" -gt "$initial" ] && ! user_sets AlwaysPreTouch; then
+    java_command+=("-Xms${initial}m")
+  fi
+}
+
 # Fills tool_flags with the default options of a short-lived JVM. They precede user_flags, so that the user's options take precedence. Java
 # refuses to start with two collectors, so none is selected if the user's options select one or may do so through a file.
 default_tool_flags() {
-  local flag variables
   tool_flags=(-XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR)
-  read -r -d '' -a variables <<< "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" || true
-  for flag in "${user_flags[@]}" "${variables[@]}"; do
-    case "$flag" in
-      *-XX:?Use*GC* | *-XX:+AggressiveHeap* | @* | *-XX:Flags=* | *-XX:VMOptionsFile=*) return 0 ;;
-    esac
-  done
-  tool_flags+=(-XX:+UseSerialGC)
+  inspect_user_flags
+  [ -n "$user_selects_collector" ] || tool_flags+=(-XX:+UseSerialGC)
 }
 
 ZOOLIBDIR="${ZOOLIBDIR:-$ZOOKEEPER_PREFIX/lib}"

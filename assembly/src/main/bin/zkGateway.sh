@@ -16,7 +16,7 @@ ZOOBINDIR="$(CDPATH='' cd "$(dirname "$script")" && pwd -P)"
 use_utf8
 
 # A restarted member may have a new address, so names are cached only briefly.
-java_command=("$JAVA" -Xmx256m -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=0)
+java_command=("$JAVA" -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=0)
 if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
   java_command+=("--enable-native-access=io.zookit.kernel")
 fi
@@ -24,7 +24,16 @@ if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
   java_command+=("--sun-misc-unsafe-memory-access=allow")
 fi
 user_flags=()
-read_flags "${GATEWAY_JVMFLAGS:-}"
+heap_megabytes=0
+read_flags "-Xmx256m ${GATEWAY_JVMFLAGS:-}"
+inspect_user_flags
+add_daemon_options
+# The pauses of the serial collector grow with the heap.
+if [ "$heap_megabytes" -le 256 ] && [ "$heap_megabytes" -gt 0 ]; then
+  add_small_heap_options serial
+else
+  add_small_heap_options
+fi
 exec "${java_command[@]}" \
   "-Dlogback.configurationFile=$ZOOKEEPER_PREFIX/conf/logback.xml" \
   "${user_flags[@]}" \

@@ -167,43 +167,29 @@ find_jars() {
   done
 }
 
-# Adds collector options to java_command for a heap of 4 GB or more, unless the user's options configure the collector.
+# Adds collector options to java_command, unless the user's options configure the collector.
+add_heap_options() {
+  if [ "$heap_megabytes" -ge 4000 ]; then
+    [ -n "$user_tunes_collector" ] || add_large_heap_options
+  elif [ "${ZOO_FOOTPRINT:-}" = small ]; then
+    add_small_heap_options serial
+  else
+    add_small_heap_options
+  fi
+}
+
 add_large_heap_options() {
-  local flag flags heap="" megabytes=0 initial="-XX:InitialRAMPercentage=75" huge_pages="-XX:+UseTransparentHugePages" modes=""
-  # Java reads these variables itself, in this order.
-  read -r -d '' -a flags <<< "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${user_flags[*]} ${_JAVA_OPTIONS:-}"
-  for flag in "${flags[@]}"; do
-    flag="${flag//[\"\']/}"
-    case "$flag" in
-      -Xmx*) heap="${flag#-Xmx}" ;;
-      -XX:MaxHeapSize=*) heap="${flag#*=}" ;;
-      -Xms* | -XX:InitialHeapSize=* | -XX:InitialRAM*) initial="" ;;
-      -XX:?UseTransparentHugePages | -XX:?UseLargePages) huge_pages="" ;;
-      -XX:+UseG1GC) ;;
-      -XX:?Use*GC | -XX:?AggressiveHeap | -Xmn* | -XX:*NewSize* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy* | -Xgc*) return ;;
-      # A file of options may configure the collector too.
-      @* | -XX:Flags=* | -XX:VMOptionsFile=*) return ;;
-    esac
-  done
-  [[ "$heap" =~ ^([0-9]+)([kKmMgGtT]?)$ ]] || return 0
-  megabytes=$((10#${BASH_REMATCH[1]}))
-  case "${BASH_REMATCH[2]}" in
-    "") megabytes=$((megabytes >> 20)) ;;
-    [kK]) megabytes=$((megabytes >> 10)) ;;
-    [gG]) megabytes=$((megabytes << 10)) ;;
-    [tT]) megabytes=$((megabytes << 20)) ;;
-  esac
-  [ "$megabytes" -ge 4000 ] || return 0
+  local modes=""
   # A pause copies the new znodes in the young generation, which by default takes at least 5% of the heap.
   java_command+=("-XX:+UseG1GC" "-XX:MaxNewSize=96m")
   # Old regions are collected in small steps. Marking starts late, so that it does not slow down a restart.
   java_command+=("-XX:MaxGCPauseMillis=30" "-XX:G1MixedGCCountTarget=64" "-XX:InitiatingHeapOccupancyPercent=60")
   # A heap that starts small is marked again and again while the snapshot loads. Java limits this size to the maximum heap.
-  [ -z "$initial" ] || java_command+=("$initial")
+  [ -n "$user_initial_heap" ] || java_command+=("-XX:InitialRAMPercentage=75")
   # Huge pages save most page faults and TLB misses. Java warns if the kernel has them disabled.
   [ ! -r /sys/kernel/mm/transparent_hugepage/enabled ] || read -r modes < /sys/kernel/mm/transparent_hugepage/enabled
   case "$modes" in
-    *"[madvise]"* | *"[always]"*) [ -z "$huge_pages" ] || java_command+=("$huge_pages") ;;
+    *"[madvise]"* | *"[always]"*) user_sets UseLargePages || add_default_options -XX:+UseTransparentHugePages ;;
   esac
 }
 
@@ -230,20 +216,14 @@ build_java_command() {
     "-Dlogback.configurationFile=$logback"
     # Netty notes for one buffer in a hundred where it was used, to find buffers that are not given back. That is for tests.
     "-Dio.netty.leakDetection.level=disabled"
-    # By default the optimizing compiler inlines most of the request path into each of its callers. These limits more than halve its CPU time,
-    # so a server reaches full speed sooner.
-    "-XX:InlineSmallCode=1000"
-    "-XX:FreqInlineSize=100"
-    "-XX:MaxInlineLevel=9"
-    # Startup runs many short loops that are never needed again. Optimizing them would compete with the startup for the CPU.
-    "-XX:Tier4MinInvocationThreshold=5000"
-    "-XX:Tier4BackEdgeThreshold=400000"
-    # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
-    "-XX:MaxHeapFreeRatio=100"
     "-XX:+HeapDumpOnOutOfMemoryError"
     "-XX:OnOutOfMemoryError=kill -9 %p"
   )
-  add_large_heap_options
+  inspect_user_flags
+  add_daemon_options
+  # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
+  add_default_options -XX:MaxHeapFreeRatio=100
+  add_heap_options
   if use_class_archive; then
     # Built by zkArchive.sh. The JVM validates it further, and silently skips the classes that do not match.
     java_command+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/classes.jsa" "-Xlog:cds=off" "-Xlog:cds+dynamic=off")

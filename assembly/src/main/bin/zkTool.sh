@@ -23,16 +23,13 @@ fi
 java_command=("$JAVA")
 # Java prints its warnings on standard output, which may carry a backup.
 [ "$1" != backup ] || java_command+=("-Xlog:all=off:stdout" "-Xlog:all=warning:stderr" "-XX:+DisplayVMOutputToStderr")
-if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
-  java_command+=("--enable-native-access=io.zookit.kernel")
-fi
 if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
   java_command+=("--sun-misc-unsafe-memory-access=allow")
 fi
 # What speaks to a server may do so by TLS. All others leave these two to the plugins, each of which has its own.
 secure_modules=()
 case "$1" in
-  backup | restore | history | read | export | recover | undelete | top | session | owner | slow | status | move-leader | drain | member | reload | resync | purge | takeover | --cert* | --key* | --cacert*) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
+  backup | restore | history | read | export | recover | undelete | resync | purge | takeover | --cert* | --key* | --cacert*) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
   shadow) [ "${2:-}" != init ] || secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
 esac
 # check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.
@@ -50,16 +47,34 @@ fi
 read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
-# These commands process little data, so they start faster without the optimizing compiler and a concurrent collector.
 tool_flags=()
+modules=(--module-path "$ZOOLIBDIR" --add-modules ALL-DEFAULT "${secure_modules[@]}")
+[ "$JAVA_FEATURE_VERSION" -lt 22 ] || modules+=("--enable-native-access=io.zookit.kernel")
+main=("${modules[@]}" -m io.zookit.cli/io.zookit.cli.Main)
 case "$1" in
-  status | session | owner | top | slow | move-leader | drain | member | reload) default_tool_flags ;;
+  # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
+  # so they can run from the class path, which spares Java the resolution of modules.
+  status | session | owner | top | slow | move-leader | drain | member | reload | help | -h | --help)
+    default_tool_flags
+    # Few methods run often enough to repay their compilation.
+    tool_flags+=(-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000)
+    # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
+    if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$ZK_SERVER_HEAP" -lt 32000 ] && use_class_archive; then
+      tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
+    fi
+    # The jars that every command needs come first, because Java opens them in this order.
+    classpath=""
+    for jar in "$ZOOLIBDIR"/{zookit-cli-,picocli-,slf4j-api-,zookit-,}*.jar; do
+      [[ "$classpath:" == *":$jar:"* ]] || classpath="$classpath:$jar"
+    done
+    main=(-cp "${classpath#:}" io.zookit.cli.Main)
+    ;;
+  keys | plugin | resync) default_tool_flags ;;
+  takeover)
+    main=("${modules[@]}" -m io.zookit.takeover/io.zookit.takeover.Main)
+    shift
+    ;;
 esac
-main=io.zookit.cli/io.zookit.cli.Main
-if [ "$1" = takeover ]; then
-  main=io.zookit.takeover/io.zookit.takeover.Main
-  shift
-fi
 # What a tool has to say it prints; the log of the parts it uses would only repeat it.
 exec "${java_command[@]}" \
   "${heap_flags[@]}" \
@@ -70,7 +85,4 @@ exec "${java_command[@]}" \
   "${user_flags[@]}" \
   "-Dzookit.plugins=$ZOOPLUGINDIR" \
   "-Dzookit.config=$ZOOCFG" \
-  --module-path "$ZOOLIBDIR" \
-  --add-modules ALL-DEFAULT \
-  "${secure_modules[@]}" \
-  -m "$main" "$@"
+  "${main[@]}" "$@"

@@ -81,6 +81,14 @@ class ClassArchiveIT {
             assertEquals(0, client.exitCode(), client::text);
         }
         assertArchived(loadedByClient, "io.zookit.");
+        Path loadedByTool = directory.resolve("loaded-by-tool");
+        try (Running tool = Running.start(
+                directory,
+                Map.of("CLIENT_JVMFLAGS", "-Xlog:class+load:file=" + loadedByTool),
+                List.of(kit.directory().resolve("bin/zkTool.sh").toString(), "status", "--help"))) {
+            assertEquals(0, tool.exitCode(), tool::text);
+        }
+        assertArchived(loadedByTool, "picocli.CommandLine ");
         Path loaded = directory.resolve("loaded");
         try (Running server = run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
             server.awaitLine(Server.READY);

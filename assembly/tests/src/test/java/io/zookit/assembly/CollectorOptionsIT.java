@@ -14,9 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The collector options that zkServer.sh chooses, as the JVM reports them. */
+/** The collector options that zkServer.sh and zkGateway.sh choose, as the JVM reports them. */
 class CollectorOptionsIT {
     private static final String CHOSEN = "-XX:MaxNewSize=" + (96 << 20) + " ";
+
+    private static final String SMALL_START = "-XX:InitialHeapSize=" + (32 << 20) + " ";
+    private static final String SERIAL = "-XX:+UseSerialGC";
+    private static final String FAST_COMPILER = "-XX:TieredStopAtLevel=1 ";
+
+    /** Makes the JVM choose G1 and an initial heap of 128 MB on any machine. */
+    private static final String MACHINE = "-XX:+AlwaysActAsServerClassMachine -XX:MaxRAM=8g ";
 
     @TempDir
     Path directory = Path.of("");
@@ -65,6 +72,68 @@ class CollectorOptionsIT {
         assertTrue(flags.contains("-XX:-UseTransparentHugePages"), flags);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx3999m", "-Xmx33m", "-Xmx1g -XX:+UseG1GC"})
+    void anyOtherHeapStartsSmall(String options) throws Exception {
+        String flags = flags(Map.of("SERVER_JVMFLAGS", MACHINE + options));
+
+        assertTrue(flags.contains(SMALL_START) && !flags.contains(SERIAL) && !flags.contains(FAST_COMPILER), flags);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"-Xms64m", "-XX:InitialRAMPercentage=5", "-Xmn64m", "-XX:+UseParallelGC", "-XX:+AlwaysPreTouch"})
+    void theUsersHeapOptionsReplaceTheSmallStart(String option) throws Exception {
+        String flags = flags(Map.of("SERVER_JVMFLAGS", MACHINE + "-Xmx256m", "JAVA_TOOL_OPTIONS", option));
+
+        assertFalse(flags.contains(SMALL_START), flags);
+    }
+
+    @Test
+    void theSmallStartDoesNotExceedTheMaximumHeap() throws Exception {
+        assertFalse(flags(Map.of("SERVER_JVMFLAGS", "-Xmx24m")).contains(SMALL_START));
+    }
+
+    @Test
+    void anOptionInAVariableOfJavaReplacesTheDefault() throws Exception {
+        assertTrue(flags(Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxInlineLevel=12")).contains("-XX:MaxInlineLevel=12 "));
+    }
+
+    @Test
+    void aSmallFootprintSelectsTheSerialCollectorUnlessTheHeapIsLargeOrTheUserSelectsOne() throws Exception {
+        String flags = flags(Map.of("ZOO_FOOTPRINT", "small", "SERVER_JVMFLAGS", MACHINE + "-Xmx1g"));
+
+        assertTrue(flags.contains(SERIAL) && flags.contains(FAST_COMPILER), flags);
+        assertFalse(flags(Map.of("ZOO_FOOTPRINT", "small")).contains(SERIAL));
+        assertFalse(flags(Map.of("ZOO_FOOTPRINT", "small", "SERVER_JVMFLAGS", "-Xmx1g -XX:+UseG1GC"))
+                .contains(SERIAL));
+    }
+
+    @Test
+    void anUnknownFootprintIsRefused() throws Exception {
+        try (Running run = Running.start(directory, Map.of("ZOO_FOOTPRINT", "tiny"), gateway())) {
+            assertEquals(2, run.exitCode(), run.text());
+            assertTrue(run.text().contains("ZOO_FOOTPRINT=tiny is not valid"), run.text());
+        }
+    }
+
+    @Test
+    void aGatewayUsesTheSerialCollectorUpToItsDefaultHeap() throws Exception {
+        assertTrue(gatewayFlags("").contains(SERIAL));
+        assertFalse(gatewayFlags("-Xmx257m").contains(SERIAL));
+        assertFalse(gatewayFlags("-XX:+UseG1GC").contains(SERIAL));
+    }
+
+    private String gatewayFlags(String options) throws InterruptedException {
+        return printedFlags(
+                Map.of("GATEWAY_JVMFLAGS", MACHINE + options + " -XX:+PrintCommandLineFlags -version"), gateway());
+    }
+
+    private static List<String> gateway() {
+        return List.of(
+                Distribution.built().directory().resolve("bin/zkGateway.sh").toString(), "--help");
+    }
+
     /** Starts the JVM with a heap of 4000 MB, but only to print its options. */
     private String flags(Map<String, String> variables) throws InterruptedException {
         Map<String, String> environment = new HashMap<>(variables);
@@ -75,11 +144,15 @@ class CollectorOptionsIT {
         String configuration =
                 Server.writeConfiguration(directory, Server.freePort()).toString();
         List<String> command = List.of(Distribution.built().script().toString(), "start-foreground", configuration);
+        return printedFlags(environment, command);
+    }
+
+    private String printedFlags(Map<String, String> environment, List<String> command) throws InterruptedException {
         try (Running run = Running.start(directory, environment, command)) {
             assertEquals(0, run.exitCode(), run.text());
             List<String> printed = run.text()
                     .lines()
-                    .filter(line -> line.contains("-XX:ReservedCodeCacheSize="))
+                    .filter(line -> line.contains("-XX:MinHeapSize="))
                     .toList();
             assertEquals(1, printed.size(), run.text());
             return printed.get(0);

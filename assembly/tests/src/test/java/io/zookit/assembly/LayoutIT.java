@@ -120,6 +120,9 @@ class LayoutIT {
     @Test
     void bothStartScriptsHaveTheSameTuningOptions() throws IOException {
         Set<String> options = tuningOptions("zkServer.sh");
+        options.addAll(tuningOptions("zkEnv.sh"));
+        // Java 25 warns about this option, and zkServer.cmd does not know the version.
+        options.remove("-XX:PerfDataSamplingInterval=1000");
 
         assertTrue(options.contains("-XX:MaxInlineLevel=9"), options::toString);
         assertEquals(options, tuningOptions("zkServer.cmd"));
@@ -130,7 +133,7 @@ class LayoutIT {
                 .matcher(Files.readString(distribution.script().resolveSibling(script)))
                 .results()
                 .map(MatchResult::group)
-                // This option belongs to the client that "zkServer.sh status" runs.
+                // This option belongs to the tools and to ZOO_FOOTPRINT=small.
                 .filter(option -> !option.equals("-XX:TieredStopAtLevel=1"))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
