@@ -264,7 +264,7 @@ final class NetworkKeys {
                     -1,
                     "The maximum heap for znodes and sessions. A write that adds more fails with"
                             + " APIError (-100). The smallest limit among the voters applies; -1 means the"
-                            + " memory pool, which check-config prints, and 0 no limit."),
+                            + " memory pool without its reserves, and 0 no limit."),
             prefixed(
                     "limits.ignoreDisconnectedVoters",
                     OWN_SWITCH,
