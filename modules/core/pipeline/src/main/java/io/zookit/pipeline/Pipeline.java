@@ -196,7 +196,7 @@ public final class Pipeline implements AutoCloseable {
     /** Returns the number of changes of the role, the membership and the set of connected sessions. Thread-safe. */
     public long changeCount() {
         return stages.server.role().term()
-                + stages.configNode.changeCount()
+                + stages.members.configNode().changeCount()
                 + stages.server.statistics().connectionChangeCount();
     }
 
