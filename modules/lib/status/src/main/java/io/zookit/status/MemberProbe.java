@@ -4,8 +4,6 @@ import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,23 +29,24 @@ final class MemberProbe {
      * @throws ProbeException if it does not respond like a ZooKeeper server
      */
     Observation query(Endpoint server) throws ProbeException {
-        String srvr = network.request(server, "srvr");
-        String version = find("Zookeeper version: ([^,\\s]+).*", srvr);
-        if (version == null && !srvr.startsWith(NOT_SERVING)) {
+        SrvrResponse srvr = new SrvrResponse(network.request(server, "srvr"));
+        String version = srvr.version();
+        if (version == null && !srvr.text().startsWith(NOT_SERVING)) {
             throw new ProbeException(ProbeException.Kind.REJECTED, unexpected(srvr));
         }
         // Only a Zookit server that is loading its data adds a second line.
-        Optional<String> progress = version == null ? srvr.lines().skip(1).findFirst() : Optional.empty();
+        Optional<String> progress =
+                version == null ? srvr.text().lines().skip(1).findFirst() : Optional.empty();
         if (progress.isPresent()) {
             MemberStatus starting = MemberStatus.builder()
                     .set(Field.STATE, MemberState.STARTING.text())
                     .build();
             return Observation.of(server, starting, MemberStatus.printable(progress.get()));
         }
-        Optional<MemberStatus> extended = version == null || version.contains("zookit")
+        Optional<MemberStatus> extended = version == null || srvr.isZookit()
                 ? MemberStatus.parse(optional(server, MemberStatus.COMMAND))
                 : Optional.empty();
-        MemberStatus report = extended.isPresent() ? markWithheld(extended.get()) : standard(server, srvr, version);
+        MemberStatus report = extended.isPresent() ? markWithheld(extended.get()) : standard(server, srvr);
         return Observation.of(server, identified(server, report), null);
     }
 
@@ -74,8 +73,8 @@ final class MemberProbe {
                         .build();
     }
 
-    private String unexpected(String response) {
-        if (response.contains("not in the whitelist")) {
+    private String unexpected(SrvrResponse response) {
+        if (response.isRefused()) {
             return "srvr is not in 4lw.commands.whitelist";
         }
         return network.isSecure()
@@ -96,26 +95,26 @@ final class MemberProbe {
     }
 
     /** Builds the report from ZooKeeper's own commands, as far as the whitelist allows them. */
-    private MemberStatus standard(Endpoint server, String srvr, @Nullable String version) throws ProbeException {
-        String mode = find("Mode: (\\S+)", srvr);
+    private MemberStatus standard(Endpoint server, SrvrResponse srvr) throws ProbeException {
+        String mode = srvr.mode();
         boolean serves = mode != null && !mode.equals("read-only");
-        String zxid = find("Zxid: 0x([0-9a-f]{1,16})", srvr);
-        String connections = find("Connections: ([0-9]{1,18})", srvr);
+        Integer connections = srvr.connections();
         MemberStatus.Builder report = MemberStatus.builder()
                 .set(Field.STATE, (serves ? MemberState.SERVING : MemberState.LEADERLESS).text())
                 .set(Field.ROLE, mode)
-                .set(Field.VERSION, version)
-                .set(Field.ZXID, zxid == null ? null : Long.parseUnsignedLong(zxid, 16))
+                .set(Field.VERSION, srvr.version())
+                .set(Field.ZXID, srvr.zxid())
                 // The count includes the connection of this query.
-                .set(Field.CLIENTS, connections == null ? null : Math.max(0, Long.parseLong(connections) - 1))
-                .set(Field.ZNODES, find("Node count: ([0-9]+)", srvr))
-                .set(Field.LOG_STALL_MILLIS, find("Log hangs for: ([0-9]+) ms", srvr));
+                .set(Field.CLIENTS, connections == null ? null : Math.max(0, connections - 1))
+                .set(Field.ZNODES, srvr.znodes())
+                .set(Field.LOG_STALL_MILLIS, srvr.logStallMillis());
         if (serves) {
             String conf = optional(server, "conf");
             if (EnsembleConfig.parse(conf).isPresent()) {
-                report.set(Field.ID, find("serverId=([0-9]+)", conf)).config(conf);
+                report.set(Field.ID, SrvrResponse.find("serverId=([0-9]+)", conf))
+                        .config(conf);
             }
-            String mismatches = find("zk_digest_mismatches_count\\s+([0-9]+).*", optional(server, "mntr"));
+            String mismatches = SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", optional(server, "mntr"));
             if (mismatches != null) {
                 report.set(Field.DIGEST, mismatches.equals("0") ? "ok" : "mismatch");
             }
@@ -147,12 +146,6 @@ final class MemberProbe {
             completed.set(Field.ID, id);
         }
         return completed.build();
-    }
-
-    /** Returns the first group of the first line that matches. */
-    private static @Nullable String find(String line, String text) {
-        Matcher matcher = Pattern.compile("^" + line + "$", Pattern.MULTILINE).matcher(text);
-        return matcher.find() ? matcher.group(1) : null;
     }
 
     /** Converts a failure into an observation. */

@@ -6,6 +6,7 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
+import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,8 +32,6 @@ import java.util.concurrent.TimeoutException;
 final class LiveEnvironment implements Environment {
     private static final int ANSWER_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 250;
-    /** Part of the response to a four-letter command that is not whitelisted. */
-    private static final String REFUSED = "not in the whitelist";
     /** The znode that holds the membership since ZooKeeper 3.5. */
     private static final String CONFIGURATION = "/zookeeper/config";
 
@@ -76,13 +75,13 @@ final class LiveEnvironment implements Environment {
     @Override
     public Optional<MemberStatus> status(Endpoint address) {
         try {
-            String answer = network.request(address, "srvr");
-            if (answer.contains(REFUSED) && refusing.add(address)) {
+            SrvrResponse srvr = new SrvrResponse(network.request(address, "srvr"));
+            if (srvr.isRefused() && refusing.add(address)) {
                 print("note: " + address
                         + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
-            return MemberStatus.parse(answer);
+            return MemberStatus.of(srvr);
         } catch (ProbeException failure) {
             if (network.isSecure() && failure.kind() == ProbeException.Kind.REJECTED && rejecting.add(address)) {
                 print("note: " + address + " rejected the query (" + failure.getMessage()

@@ -2,6 +2,7 @@ package io.zookit.takeover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.status.SrvrResponse;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,14 +18,18 @@ class MemberStatusTest {
             Mode: follower
             """;
 
+    private static Optional<MemberStatus> parse(String text) {
+        return MemberStatus.of(new SrvrResponse(text));
+    }
+
     @Test
     void statusIdentifiesTheServerImplementation() {
         assertEquals(
                 new MemberStatus(ServerKind.APACHE, "3.9.5-abcdef", "follower", 0xfffffffe00000001L, 12),
-                MemberStatus.parse(ANSWER.formatted("abcdef")).orElseThrow());
+                parse(ANSWER.formatted("abcdef")).orElseThrow());
         assertEquals(
                 ServerKind.ZOOKIT,
-                MemberStatus.parse(ANSWER.formatted("zookit-1")).orElseThrow().kind());
+                parse(ANSWER.formatted("zookit-1")).orElseThrow().kind());
     }
 
     @ParameterizedTest
@@ -36,6 +41,6 @@ class MemberStatusTest {
                 "Zookeeper version: 3\nZxid: none\nMode: follower\nConnections: 1"
             })
     void otherInputIsNotAService(String answer) {
-        assertEquals(Optional.empty(), MemberStatus.parse(answer));
+        assertEquals(Optional.empty(), parse(answer));
     }
 }
