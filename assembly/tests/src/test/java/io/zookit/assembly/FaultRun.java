@@ -138,10 +138,9 @@ final class FaultRun implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         if (plan.software() != Software.APACHE) {
             lines.add("plugin.storage=" + plan.storage());
-            if (schedule.has(Option.BLOCK_SNAPSHOTS)
-                    && plan.software() == Software.BUILD
-                    && plan.storage().equals("mapdb")) {
-                lines.add("storage.mapdb.snapshotFormat=blocks");
+            if (plan.software() == Software.BUILD && plan.storage().equals("mapdb")) {
+                lines.add("storage.mapdb.snapshotFormat="
+                        + (schedule.has(Option.BLOCK_SNAPSHOTS) ? "blocks" : "records"));
             }
             if (plan.software() == Software.BUILD && schedule.timing() == Timing.CHECK) {
                 lines.add("repair.checkIntervalSeconds=1");

@@ -154,10 +154,7 @@ public final class DataRepair implements AutoCloseable {
         if (!values.membership().isEmpty()) {
             kept.put(StoredValues.MEMBERSHIP, values.membership().getBytes(UTF_8));
         }
-        byte[] format = StoredValues.ifIntact(store, StoredValues.SNAPSHOT_FORMAT);
-        if (format != null) {
-            kept.put(StoredValues.SNAPSHOT_FORMAT, format);
-        }
+        kept.put(StoredValues.SNAPSHOT_FORMAT, StoredValues.snapshotFormat(store));
         return kept;
     }
 

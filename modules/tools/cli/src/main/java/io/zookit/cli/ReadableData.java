@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +40,8 @@ record ReadableData(
         return with(place, tools, (storage, damage) -> {
             Console.printRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
-            Stream.of(StoredValues.SESSION_SECRET, StoredValues.SNAPSHOT_FORMAT)
-                    .forEach(name -> kept.computeIfAbsent(name, storage.values()::get));
+            kept.computeIfAbsent(StoredValues.SESSION_SECRET, storage.values()::get);
+            kept.put(StoredValues.SNAPSHOT_FORMAT, StoredValues.snapshotFormat(storage.values()));
             List<String> lost = new ArrayList<>(damage);
             StoredState state =
                     StoredState.upToDamage(storage, failure -> lost.add(String.valueOf(failure.getMessage())));

@@ -34,6 +34,7 @@ final class MapdbStorage extends StorageOnDisk {
     private final MapdbArchive archive;
     private final LogOptions options;
     private final @Nullable SnapshotFormat format;
+    private final SnapshotFormat initialFormat;
     private final ServerClock clock;
     private final ThreadFactory threads;
     private final SplittableRandom random;
@@ -46,6 +47,7 @@ final class MapdbStorage extends StorageOnDisk {
      * @param dataDirectory the parent of the directory for snapshots and values
      * @param logDirectory the parent of the log directory
      * @param format the format of new snapshots, or null to keep the directory's
+     * @param initialFormat the format that a directory without data gets
      * @param seed the seed for segment salts
      * @param threads creates the threads that sync a leader's snapshot
      * @param spares creates the source of segment files for a directory; this storage closes the source
@@ -56,6 +58,7 @@ final class MapdbStorage extends StorageOnDisk {
             Path logDirectory,
             LogOptions options,
             @Nullable SnapshotFormat format,
+            SnapshotFormat initialFormat,
             ServerClock clock,
             long seed,
             ThreadFactory threads,
@@ -65,6 +68,7 @@ final class MapdbStorage extends StorageOnDisk {
         this.archive = new MapdbArchive(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY));
         this.options = options;
         this.format = format;
+        this.initialFormat = initialFormat;
         this.clock = clock;
         this.threads = threads;
         this.random = new SplittableRandom(seed);
@@ -84,6 +88,7 @@ final class MapdbStorage extends StorageOnDisk {
                 archive.log().resolveSibling(""),
                 options,
                 format,
+                SnapshotFormat.RECORDS,
                 clock,
                 0,
                 threads,
@@ -128,6 +133,10 @@ final class MapdbStorage extends StorageOnDisk {
         }
         ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
         SnapshotFormat.stored(values, repairs::add);
+        if (FileNames.zxids(disk, directories.log(), FileNames.LOG).isEmpty()
+                && FileNames.zxids(disk, directories.data(), FileNames.SNAPSHOT).isEmpty()) {
+            initialFormat.initialize(values);
+        }
         SnapshotFiles snapshots = new SnapshotFiles(
                 disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid(), threads);
         SnapshotGap gap = new SnapshotGap(snapshots, values, found.lastZxid(), repairs);

@@ -26,7 +26,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
             SnapshotFormat.NAME,
             null,
             "The format of new snapshots: records, which every release reads, or blocks, which is faster to write and"
-                    + " load. If unset, a data directory keeps its format, and a new one uses records.");
+                    + " load. If unset, a data directory keeps its format, and a new one uses blocks unless the storage has a codec.");
 
     private static final int SEGMENT_KILOBYTES_MIN = 4;
     private static final int SEGMENT_KILOBYTES_MAX = 1024 * 1024;
@@ -61,12 +61,16 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 segmentBytes,
                 settings.flag(FORCE_SYNC.name()),
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
+        SnapshotFormat format = snapshotFormat(settings, context.storageCodecs());
+        // A codec transforms single znodes, so it passes no blocks on.
+        SnapshotFormat preferred = context.storageCodecs().isEmpty() ? SnapshotFormat.BLOCKS : SnapshotFormat.RECORDS;
         return new MapdbStorage(
                 disk,
                 context.dataDirectory(),
                 context.logDirectory(),
                 options,
-                snapshotFormat(settings, context.storageCodecs()),
+                format,
+                format == null ? preferred : format,
                 context.clock(),
                 context.random().nextLong(),
                 context.threads("snapshot-sync"),

@@ -161,8 +161,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
         Check.state(!ended, "the snapshot has already ended");
         if (table == null) {
             useTable();
-            LOG.warn(
-                    "Writing {} as records although snapshotFormat is blocks: the snapshot comes from a leader"
+            LOG.info(
+                    "Writing {} as records instead of blocks: the snapshot comes from a leader"
                             + " or a storage wrapper that does not provide blocks",
                     target);
         }

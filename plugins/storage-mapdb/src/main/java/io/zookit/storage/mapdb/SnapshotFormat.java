@@ -34,6 +34,13 @@ enum SnapshotFormat {
         }
     }
 
+    /** Makes this the format of a directory that has none yet. A directory without the value uses records. */
+    void initialize(ValueStore values) {
+        if (this != RECORDS && values.get(NAME) == null) {
+            values.put(NAME, bytes());
+        }
+    }
+
     /**
      * Returns the format for the next snapshot, and makes it the directory's.
      *

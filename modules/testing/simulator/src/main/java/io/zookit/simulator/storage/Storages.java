@@ -38,13 +38,14 @@ public final class Storages {
     public Storages(ClassLoader loader, int logKilobytes) {
         for (StorageProvider provider : ServiceLoader.load(StorageProvider.class, loader)) {
             if (provider instanceof DiskStorageProvider onDisk) {
-                Map<String, String> given = Map.of("preAllocSize", Integer.toString(logKilobytes));
-                shipped.put(provider.id(), new Shipped(onDisk, PluginUnderTest.settings(provider, given)));
+                Map<String, String> given = new TreeMap<>(Map.of("preAllocSize", Integer.toString(logKilobytes)));
                 if (provider.id().equals("mapdb")) {
                     Map<String, String> blocks = new TreeMap<>(given);
                     blocks.put("snapshotFormat", "blocks");
                     shipped.put(BLOCKS, new Shipped(onDisk, PluginUnderTest.settings(provider, blocks)));
+                    given.put("snapshotFormat", "records");
                 }
+                shipped.put(provider.id(), new Shipped(onDisk, PluginUnderTest.settings(provider, given)));
             }
         }
         Check.state(!shipped.isEmpty(), "there is a storage on the class path");
