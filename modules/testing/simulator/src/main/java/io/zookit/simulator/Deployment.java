@@ -36,9 +36,12 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
 
     private static final Deployment DEFAULT = new Deployment(SessionScope.GLOBAL, false, Set.of(), false);
 
-    /** Derives the deployment from a run's seed. */
+    /** Derives the deployment from a run's seed, unless the run has fixed features. */
     static Deployment of(SimulationOptions options) {
-        if (options.seed() < FIRST_SEED) {
+        FixedFeatures fixed = options.fixed();
+        if (fixed != null) {
+            return new Deployment(fixed.sessionScope(), false, fixed.apacheMembers(), false);
+        } else if (options.seed() < FIRST_SEED) {
             return DEFAULT;
         }
         RandomStream chance = new RandomStream(options.seed()).named("deployment");

@@ -54,9 +54,11 @@ public final class Failovers {
     /** Returns a server's heartbeat timeout. In some runs, server 1 has disabled heartbeats or lacks the extension. */
     static int heartbeatTimeoutMillis(SimulationOptions options, long serverId) {
         RandomStream mixed = new RandomStream(options.seed()).named("heartbeats");
-        if (options.seed() < FIRST_SEED || Deployment.of(options).isApache(serverId)) {
+        FixedFeatures fixed = options.fixed();
+        boolean enabled = fixed == null ? options.seed() >= FIRST_SEED : fixed.heartbeats();
+        if (!enabled || Deployment.of(options).isApache(serverId)) {
             return ZabSettings.NO_SUPERVISION;
-        } else if (serverId == 1 && mixed.percent(MIXED_PERCENT)) {
+        } else if (fixed == null && serverId == 1 && mixed.percent(MIXED_PERCENT)) {
             return mixed.coin() ? 0 : ZabSettings.NO_SUPERVISION;
         }
         return HEARTBEAT_TIMEOUT_MILLIS;

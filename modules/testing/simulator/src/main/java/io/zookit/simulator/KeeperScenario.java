@@ -58,7 +58,10 @@ final class KeeperScenario {
 
     /** Creates the protocol extensions of a server that is starting. */
     static List<ProtocolExtension> extensions(World world, SimulatedServer server) {
-        if (!isPartOf(world.options)) {
+        FixedFeatures fixed = world.options.fixed();
+        if (fixed != null) {
+            return fixed.keeperMembers().contains(server.id()) ? loadPlugin() : List.of();
+        } else if (!isPartOf(world.options)) {
             return List.of();
         }
         RandomStream mixed = world.chance.named(PLUGINS_STREAM);
@@ -67,6 +70,10 @@ final class KeeperScenario {
             world.trace(server.id(), "keeper plugin absent", 0, 0);
             return List.of();
         }
+        return loadPlugin();
+    }
+
+    private static List<ProtocolExtension> loadPlugin() {
         List<ProtocolExtension> extensions = new ArrayList<>();
         // A mutation test supplies the recompiled plugin through the context class loader.
         for (ProtocolExtensionProvider provider : ServiceLoader.load(ProtocolExtensionProvider.class)) {

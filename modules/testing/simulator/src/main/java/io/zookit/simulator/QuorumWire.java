@@ -255,6 +255,10 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
 
     /** Continues a transfer. The storage may change between two reads. */
     private void writeOn(Outgoing from) {
+        if (server.transfersHeld()) {
+            later(() -> writeOn(from));
+            return;
+        }
         Output out = new Output();
         boolean more = true;
         try {

@@ -54,6 +54,7 @@ final class SimulatedServer implements ServerView {
     private final EmptyStartDeclaration missingData;
     private boolean deaf;
     private boolean wrong;
+    private boolean transfersHeld;
     private long noRoomUntilMicros;
 
     /** The {@linkplain SimulatedSite generation} whose files were damaged or have diverged, or -1. */
@@ -340,6 +341,15 @@ final class SimulatedServer implements ServerView {
 
     void deaf(boolean deaf) {
         this.deaf = deaf;
+    }
+
+    /** Returns whether reading a log or a snapshot for a learner makes no progress. */
+    boolean transfersHeld() {
+        return transfersHeld;
+    }
+
+    void transfersHeld(boolean held) {
+        transfersHeld = held;
     }
 
     /** Returns the simulated operator's confirmation of whether this server may start without data. */

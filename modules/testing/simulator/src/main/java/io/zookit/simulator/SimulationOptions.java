@@ -4,6 +4,7 @@ import io.zookit.simulator.world.Network;
 import io.zookit.simulator.world.RandomStream;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a run, derived from a seed. Each seed disables some kinds of fault, which exposes bugs that those
@@ -24,6 +25,7 @@ import java.util.Set;
  * @param encoded whether messages are encoded and decoded in transit
  * @param hashSalt the salt for the hash tables of the tree and watches, which must not affect the result
  * @param steps the number of steps in the fault phase
+ * @param fixed the features of a scripted scenario, or {@code null} if the seed selects them
  */
 public record SimulationOptions(
         long seed,
@@ -40,7 +42,8 @@ public record SimulationOptions(
         int logSyncTransactions,
         boolean encoded,
         long hashSalt,
-        int steps) {
+        int steps,
+        @Nullable FixedFeatures fixed) {
     /** The kinds of fault. */
     public enum Fault {
         /** One server loses power and restarts later. */
@@ -128,7 +131,8 @@ public record SimulationOptions(
                 chance.percent(50) ? 0 : 80,
                 chance.percent(10),
                 0,
-                steps);
+                steps,
+                null);
     }
 
     /** In some runs, snapshots are so frequent that the log is purged while it is being sent to a learner. */
@@ -172,7 +176,8 @@ public record SimulationOptions(
                 logSyncTransactions,
                 encoded,
                 newHashSalt,
-                newSteps);
+                newSteps,
+                fixed);
     }
 
     /** Returns the total number of servers. */

@@ -61,7 +61,7 @@ final class World {
 
     /** Returns whether members publish attributes. Their messages would change the traces of the other recorded seeds. */
     boolean exchangesAttributes() {
-        return KeeperScenario.isPartOf(options) || RepairScenario.isPartOf(options);
+        return options.fixed() != null || KeeperScenario.isPartOf(options) || RepairScenario.isPartOf(options);
     }
 
     /** The server with an id. */

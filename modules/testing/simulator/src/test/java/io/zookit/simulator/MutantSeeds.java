@@ -11,6 +11,7 @@ import io.zookit.simulator.mistake.MistakenServers.Found;
 import io.zookit.simulator.mistake.Mutant;
 import io.zookit.simulator.mistake.RecipeMistakes;
 import io.zookit.simulator.mistake.RepairMistakes;
+import io.zookit.simulator.mistake.ScenarioMistakes;
 import io.zookit.simulator.mistake.StorageMistakes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +42,7 @@ public final class MutantSeeds {
      */
     public static void main(String[] arguments) throws IOException {
         List<Mutant> mutants = arguments.length == 0
-                ? List.of(Mutant.values())
+                ? detectedBySeeds()
                 : Arrays.stream(arguments).map(Mutant::valueOf).toList();
         boolean allDetected = true;
         for (Mutant mutant : mutants) {
@@ -55,6 +56,13 @@ public final class MutantSeeds {
             }
         }
         System.exit(allDetected ? 0 : 1);
+    }
+
+    /** Returns the mutants that have a recorded seed. */
+    static List<Mutant> detectedBySeeds() {
+        return Arrays.stream(Mutant.values())
+                .filter(mutant -> !ScenarioMistakes.has(mutant))
+                .toList();
     }
 
     /** Returns the first of the seeds that detects a mutant, or {@code null} if none does. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.Mutant;
-import java.util.Arrays;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,7 +20,7 @@ class MutantsTest {
 
     @TestFactory
     Stream<DynamicTest> everyMutantIsDetected() {
-        return Arrays.stream(Mutant.values())
+        return MutantSeeds.detectedBySeeds().stream()
                 .map(mutant -> DynamicTest.dynamicTest(mutant.name(), () -> isFound(mutant)));
     }
 

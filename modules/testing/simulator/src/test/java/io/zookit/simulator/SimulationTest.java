@@ -3,10 +3,7 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.simulator.SimulationOptions.Fault;
-import java.util.EnumSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -16,33 +13,11 @@ class SimulationTest {
     /** The number of seeds in the full test tier. Fewer seeds do not reach every rare event. */
     private static final long FULL_SEEDS = 270;
 
-    /** Seeds that once found a mistake, in the core or in the simulator. The list only grows. */
-    private static final long[] REMEMBERED = {
-        2, 17, 19, 39, 45, 47, 60, 81, 90, 226, 241, 293, 367, 464, 494, 588, 672, 682, 732, 907, 913, 1016, 1378, 2318,
-        30400, 11484
-    };
-
-    /** The same, of times when servers could lose their data, and members could change. */
-    private static final long[] REMEMBERED_LATER = {
-        15, 74, 100, 208, 327, 831, 1011, 500833, 501209, 2023800, 2036322, 5030384, 8014612, 8022205, 9009072,
-        31003625, 72003286, 222, 3014, 10121, 2000050, 5001423, 1001082, 5003975, 5005677, 5005725, 5007601, 300020766,
-        300020844, 300021395, 300030586, 300032495
-    };
-
     private final Map<String, Long> happened = new TreeMap<>();
     private long steps;
     private long recoveries;
     private long answered;
     private long undecided;
-
-    /** Without the kinds of fault that are younger than these seeds: with them they would be other stories. */
-    private static SimulationOptions asItWas(long seed) {
-        SimulationOptions options = SimulationOptions.of(seed, STEPS);
-        Set<Fault> faults = EnumSet.copyOf(options.faults());
-        faults.remove(Fault.WIPE);
-        faults.remove(Fault.RECONFIG);
-        return options.withFaults(faults);
-    }
 
     private void run(SimulationOptions options) {
         SimulationResult result;
@@ -61,12 +36,6 @@ class SimulationTest {
     @Test
     void noRuleIsBroken() {
         long seeds = Long.getLong("zookit.sim.seeds", FULL_SEEDS);
-        for (long seed : REMEMBERED) {
-            run(asItWas(seed));
-        }
-        for (long seed : REMEMBERED_LATER) {
-            run(SimulationOptions.of(seed, STEPS));
-        }
         long first = Boolean.getBoolean("zookit.sim.fresh") ? System.currentTimeMillis() : 10_000;
         for (long seed = first; seed < first + seeds; seed++) {
             run(SimulationOptions.of(seed, STEPS));

@@ -1,6 +1,7 @@
 package io.zookit.simulator.mistake;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -55,6 +56,16 @@ public final class MistakenServers {
         });
     }
 
+    /** Runs a scripted scenario with each seed, and returns the violated invariants; an empty string where there is none. */
+    public static List<String> runScenario(Mutant mutant, String scenario, long[] seeds) {
+        return with(mutant, edited -> {
+            BiFunction<String, Long, String> run = edited.make(MistakenScenario.class);
+            return Arrays.stream(seeds)
+                    .mapToObj(seed -> run.apply(scenario, seed))
+                    .toList();
+        });
+    }
+
     private static <T> T with(Mutant mutant, Function<EditedServer, T> runs) {
         List<Edit> edits = new ArrayList<>(ServerMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(MemberMistakes.edits().getOrDefault(mutant, List.of()));
@@ -64,6 +75,7 @@ public final class MistakenServers {
         edits.addAll(AvailabilityMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(GatewayMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(RepairMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(ScenarioMistakes.edits().getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

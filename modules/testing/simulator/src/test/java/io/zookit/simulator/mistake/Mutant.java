@@ -232,6 +232,8 @@ public enum Mutant {
     LONGER_TIMEOUT_NOT_LOGGED,
     /** A member stops if a connection closes while it waits for the writes of its session's previous connection. */
     BARRIER_OF_A_CLOSED_CONNECTION_RELEASED,
+    /** A client that reconnects during the upgrade of its session reads before the writes of its previous connection. */
+    RESUMED_DURING_AN_UPGRADE_WITHOUT_A_BARRIER,
     /** A member in read-only mode accepts a client that does not allow that mode. */
     READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
 

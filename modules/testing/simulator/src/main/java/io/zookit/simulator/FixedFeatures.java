@@ -1,0 +1,15 @@
+package io.zookit.simulator;
+
+import io.zookit.pipeline.setup.SessionScope;
+import java.util.Set;
+
+/**
+ * The features of the servers in a scripted scenario. A random run derives them from its seed instead.
+ *
+ * @param sessionScope whether new sessions are global or local
+ * @param heartbeats whether the members use the heartbeat extension
+ * @param apacheMembers the ids of the members that emulate Apache ZooKeeper
+ * @param keeperMembers the ids of the members that have the {@code protocol-keeper} plugin
+ */
+public record FixedFeatures(
+        SessionScope sessionScope, boolean heartbeats, Set<Long> apacheMembers, Set<Long> keeperMembers) {}

@@ -1,0 +1,76 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.mistake.Mutant;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/** The scripted scenarios. Each names the mutant that it detects, and the invariant that this mutant violates. */
+public enum ScriptedScenario {
+    ISOLATED_FOLLOWER_STOPS_RESPONDING(
+            SessionScripts::isolatedFollowerStopsResponding, Mutant.RESPONSE_WITHOUT_A_LEASE, "I29"),
+    REPLACED_LEADER_RENEWS_NO_LEASE(SessionScripts::replacedLeaderRenewsNoLease, Mutant.LEASE_WITHOUT_A_QUORUM, "I29"),
+    REPLACED_LEADER_COMPLETES_NO_SYNC(
+            SessionScripts::replacedLeaderCompletesNoSync, Mutant.SYNC_WITHOUT_A_QUORUM, "I20"),
+    STRANDED_WRITE_SURVIVES_AN_ELECTION(
+            SessionScripts::strandedWriteSurvivesAnElection, Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION, "L5"),
+    STRANDED_WRITE_ARRIVES_AFTER_A_MOVE(
+            SessionScripts::strandedWriteArrivesAfterAMove, Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER, "I28"),
+    STRANDED_WRITE_IS_NOT_RETRIED_AFTER_A_MOVE(
+            SessionScripts::strandedWriteIsNotRetriedAfterAMove, Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE, "I28"),
+    LEADER_LACKS_A_PROTOCOL_EXTENSION(
+            MixedEnsembleScripts::leaderLacksAProtocolExtension, Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER, "I30"),
+    RECONNECT_DURING_A_SESSION_UPGRADE(
+            MixedEnsembleScripts::reconnectDuringASessionUpgrade,
+            Mutant.RESUMED_DURING_AN_UPGRADE_WITHOUT_A_BARRIER,
+            "I28"),
+    SLOW_MOVE_TO_AN_APACHE_FOLLOWER(
+            MixedEnsembleScripts::slowMoveToAnApacheFollower, Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED, "L12"),
+    REVALIDATION_OF_A_CLOSED_SESSION_WAITS_ITS_TURN(
+            MixedEnsembleScripts::revalidationOfAClosedSessionWaitsItsTurn,
+            Mutant.REJECTED_REVALIDATION_OVERTAKES,
+            "I31"),
+    LOG_IS_PURGED_WHILE_IT_IS_SENT(RecoveryScripts::logIsPurgedWhileItIsSent, Mutant.PURGE_NOT_NOTICED, "I9"),
+    UNCOMMITTED_WRITE_IS_TRUNCATED(RecoveryScripts::uncommittedWriteIsTruncated, Mutant.TRUNCATION_KEEPS_MEMORY, "I13"),
+    HALF_SYNCHRONIZED_MEMBER_DOES_NOT_VOTE(
+            RecoveryScripts::halfSynchronizedMemberDoesNotVote, Mutant.UNSYNCED_NOT_NOTED, "I11"),
+    WIPED_MAJORITY_OPENS_A_SESSION(RecoveryScripts::wipedMajorityOpensASession, Mutant.SESSIONS_OUTRANK_DATA, "L8"),
+    WIPED_MAJORITY_REACHES_A_LATER_EPOCH(
+            RecoveryScripts::wipedMajorityReachesALaterEpoch, Mutant.COMMIT_FLOOR_FORGOTTEN, "L8"),
+    LEADER_REMOVES_ITSELF(LeadershipScripts::leaderRemovesItself, Mutant.REMOVED_LEADER_GOES_ON, "I23"),
+    RECONFIGURATION_NEEDS_THE_OLD_QUORUM(
+            LeadershipScripts::reconfigurationNeedsTheOldQuorum, Mutant.RECONFIGURATION_COUNTED_BY_NEW_MEMBERS, "I5"),
+    LAST_FOLLOWER_PAUSES(LeadershipScripts::lastFollowerPauses, Mutant.LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN, "L21"),
+    LAST_FOLLOWER_DIES(LeadershipScripts::lastFollowerDies, Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE, "L21");
+
+    /** Higher seeds would turn on the features of random runs. */
+    private static final int SEEDS_MAX = 9_999;
+
+    private final Consumer<ScriptedCluster.Builder> script;
+    private final Mutant mutant;
+    private final String invariant;
+
+    ScriptedScenario(Consumer<ScriptedCluster.Builder> script, Mutant mutant, String invariant) {
+        this.script = script;
+        this.mutant = mutant;
+        this.invariant = invariant;
+    }
+
+    /** Returns the seeds with which each scenario runs; {@code -Dzookit.scenario.seeds} sets their number. */
+    static long[] seeds() {
+        return LongStream.rangeClosed(1, Math.min(Integer.getInteger("zookit.scenario.seeds", 3), SEEDS_MAX))
+                .toArray();
+    }
+
+    /** Runs the script, which fails as {@link ScriptedCluster} describes. */
+    public void run(long seed) {
+        script.accept(new ScriptedCluster.Builder(seed));
+    }
+
+    Mutant mutant() {
+        return mutant;
+    }
+
+    String invariant() {
+        return invariant;
+    }
+}

@@ -1,0 +1,129 @@
+package io.zookit.simulator;
+
+import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.simulator.ScriptedClient.Call;
+import io.zookit.simulator.ScriptedCluster.Builder;
+import io.zookit.wire.QuorumMessage;
+
+/** Scenarios about session leases, and the order of requests across connections. Server 3 is the first leader. */
+final class SessionScripts {
+
+    /** Short enough that a session expires before an isolated member reaches {@code syncLimit}. */
+    private static final int SHORT_SESSION_MILLIS = 200;
+
+    private SessionScripts() {}
+
+    /** A follower that is cut off stops responding before the leader expires the session of its client. */
+    static void isolatedFollowerStopsResponding(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient client = cluster.connect(1, SHORT_SESSION_MILLIS);
+        client.create("/lock");
+
+        cluster.isolate(1);
+        cluster.await("the leader expires the session", () -> !cluster.hasSession(3, client));
+        Call read = client.startRead("/lock");
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.confirm("the follower has not noticed", cluster.serves(1) && cluster.hasSession(1, client));
+        cluster.require("I29", "the expired session gets no response", !read.isDone());
+        cluster.recover();
+    }
+
+    /** A leader that was replaced without noticing renews no lease, because its successor expires the session. */
+    static void replacedLeaderRenewsNoLease(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient client = cluster.connect(3, SHORT_SESSION_MILLIS);
+        client.create("/lock");
+        cluster.await(
+                "the followers have the session", () -> cluster.hasZnode(1, "/lock") && cluster.hasZnode(2, "/lock"));
+
+        cluster.replaceLeaderUnnoticed();
+        cluster.await("the new leader expires the session", () -> !cluster.hasSession(1, client));
+        Call read = client.startRead("/lock");
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.confirm("the old leader has not noticed", cluster.leads(3) && cluster.hasSession(3, client));
+        cluster.require("I29", "the expired session gets no response", !read.isDone());
+        cluster.recover();
+    }
+
+    /** A leader that was replaced without noticing completes no sync, although the lease of its client is valid. */
+    static void replacedLeaderCompletesNoSync(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient reader = cluster.connect(3);
+
+        cluster.replaceLeaderUnnoticed();
+        cluster.connect(1).create("/new");
+        ErrorCode staleRead = reader.startRead("/new").await().error();
+        cluster.confirm("the old leader still serves stale reads", staleRead == ErrorCode.NO_NODE);
+        Call sync = reader.send(new ClientOperation.Sync());
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.confirm("the old leader has not noticed", cluster.leads(3));
+        cluster.require("I20", "the sync does not complete", !sync.isDone());
+        cluster.recover();
+    }
+
+    /** A write that has not reached the leader when that leader dies completes under the next one. */
+    static void strandedWriteSurvivesAnElection(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient client = cluster.connect(1);
+        client.create("/value");
+        Call write = strandWrite(cluster, client);
+
+        cluster.kill(3);
+
+        cluster.eventually("L5", "the write completes on its connection", write::hasSucceeded);
+        cluster.recover();
+    }
+
+    /** A write that reaches the leader after its session has moved does not overwrite the session's later write. */
+    static void strandedWriteArrivesAfterAMove(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient client = cluster.connect(1);
+        client.create("/value");
+        strandWrite(cluster, client);
+        client.connectTo(2).set("/value", "later");
+
+        long forwarded = cluster.received(3, QuorumMessage.Request.class);
+        cluster.unblock(1, 3);
+        cluster.await("the write arrives", () -> cluster.received(3, QuorumMessage.Request.class) > forwarded);
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.require(
+                "I28", "the later write stays", client.syncAndRead("/value").equals("later"));
+        cluster.recover();
+    }
+
+    /** After an election, a member does not retry the write of a session that has moved away from it. */
+    static void strandedWriteIsNotRetriedAfterAMove(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient client = cluster.connect(1);
+        client.create("/value");
+        strandWrite(cluster, client);
+        client.connectTo(3).set("/value", "later");
+        cluster.await("server 1 applies the move", () -> cluster.appliedZxid(1) == cluster.committedZxid());
+
+        long epoch = cluster.epoch(1);
+        cluster.kill(3);
+        cluster.await("server 1 serves in a new epoch", () -> cluster.epoch(1) > epoch && cluster.serves(1));
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.require(
+                "I28",
+                "the later write stays",
+                cluster.connect(1).syncAndRead("/value").equals("later"));
+        cluster.recover();
+    }
+
+    /** Sends a write that server 1 forwards, and that the network holds. */
+    private static Call strandWrite(ScriptedCluster cluster, ScriptedClient client) {
+        cluster.block(1, 3);
+        Call write = client.startSet("/value", "stranded");
+        cluster.runFor(SETTLE_MILLIS);
+        cluster.confirm("the write is pending", !write.isDone());
+        return write;
+    }
+}

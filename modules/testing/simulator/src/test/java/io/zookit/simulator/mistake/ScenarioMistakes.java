@@ -1,0 +1,22 @@
+package io.zookit.simulator.mistake;
+
+import java.util.List;
+import java.util.Map;
+
+/** The mutants that random runs detect too rarely for a seed search. Each has a scripted scenario. */
+public final class ScenarioMistakes {
+    private static final Map<Mutant, List<Edit>> EDITS = Map.of(
+            Mutant.RESUMED_DURING_AN_UPGRADE_WITHOUT_A_BARRIER,
+            List.of(new Edit("pipeline", "SessionLifecycle", "if (upgraded == null) {", "if (true) {")));
+
+    private ScenarioMistakes() {}
+
+    /** Returns whether a mutant belongs to this group. */
+    public static boolean has(Mutant mutant) {
+        return EDITS.containsKey(mutant);
+    }
+
+    static Map<Mutant, List<Edit>> edits() {
+        return EDITS;
+    }
+}
