@@ -69,6 +69,8 @@
 
         <!-- The smoke tests of the distribution. -->
         <zookit.smokeITs>LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT</zookit.smokeITs>
+        <!-- The profile "coverage" sets this JVM option of the tests. -->
+        <zookit.coverageAgent/>
 
         <!-- Libraries. All versions in the build are defined in this block. -->
         <disruptor.version>4.0.0</disruptor.version>
@@ -106,6 +108,7 @@
 
         <!-- Build tools. -->
         <errorprone.version>2.42.0</errorprone.version>
+        <jacoco.version>0.8.14</jacoco.version>
         <nullaway.version>0.12.12</nullaway.version>
         <palantir-java-format.version>2.80.0</palantir-java-format.version>
         <maven.version>3.8.8</maven.version>
@@ -516,7 +519,7 @@
                              distribution. -->
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                        <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
                         <excludedGroups>${zookit.excludedTags}</excludedGroups>
                     </configuration>
                 </plugin>
@@ -527,7 +530,7 @@
                     <configuration>
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                        <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
                         <includes>
                             <include>${zookit.includedITs}</include>
                         </includes>
@@ -805,6 +808,79 @@
                 <zookit.differential.operations>1000000</zookit.differential.operations>
                 <zookit.differential.together>true</zookit.differential.together>
             </properties>
+        </profile>
+        <!-- Records the coverage of any tier. mvn -N -Pcoverage antrun:run@coverage-report then reports on all recorded runs. -->
+        <profile>
+            <id>coverage</id>
+            <properties>
+                <zookit.coverage>${maven.multiModuleProjectDirectory}/target/coverage</zookit.coverage>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.jacoco</groupId>
+                        <artifactId>jacoco-maven-plugin</artifactId>
+                        <version>${jacoco.version}</version>
+                        <executions>
+                            <execution>
+                                <id>coverage-agent</id>
+                                <goals>
+                                    <goal>prepare-agent</goal>
+                                </goals>
+                                <configuration>
+                                    <propertyName>zookit.coverageAgent</propertyName>
+                                    <destFile>${zookit.coverage}/${project.artifactId}.exec</destFile>
+                                    <append>true</append>
+                                    <includes>
+                                        <include>io.zookit.*</include>
+                                    </includes>
+                                    <!-- The class loaders of the simulator's mutants. -->
+                                    <exclClassLoaders>io.zookit.simulator.mistake.*:*.DelegatingClassLoader</exclClassLoaders>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- Unlike JaCoCo's Maven goals, its Ant task needs no list of the modules. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <inherited>false</inherited>
+                        <dependencies>
+                            <dependency>
+                                <groupId>org.jacoco</groupId>
+                                <artifactId>org.jacoco.ant</artifactId>
+                                <version>${jacoco.version}</version>
+                            </dependency>
+                        </dependencies>
+                        <executions>
+                            <execution>
+                                <id>coverage-report</id>
+                                <configuration>
+                                    <target>
+                                        <taskdef name="report" classname="org.jacoco.ant.ReportTask" classpathref="maven.plugin.classpath"/>
+                                        <report>
+                                            <executiondata>
+                                                <fileset dir="${zookit.coverage}" includes="*.exec"/>
+                                            </executiondata>
+                                            <structure name="Zookit">
+                                                <classfiles>
+                                                    <fileset dir="${project.basedir}" excludes="modules/testing/**"
+                                                             includes="modules/*/*/target/classes/**/*.class,plugins/*/target/classes/**/*.class"/>
+                                                </classfiles>
+                                                <sourcefiles encoding="UTF-8">
+                                                    <dirset dir="${project.basedir}" includes="modules/*/*/src/main/java,plugins/*/src/main/java"/>
+                                                </sourcefiles>
+                                            </structure>
+                                            <html destdir="${zookit.coverage}/html"/>
+                                            <xml destfile="${zookit.coverage}/coverage.xml"/>
+                                        </report>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <!-- mvn install -Prelease: also builds the source and Javadoc jars. -->
         <profile>

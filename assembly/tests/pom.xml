@@ -257,7 +257,7 @@
                 <configuration>
                     <useModulePath>false</useModulePath>
                     <trimStackTrace>false</trimStackTrace>
-                    <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                    <argLine>@{zookit.coverageAgent} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
                     <!-- The tests often wait for processes and timeouts, so two classes run at a time. -->
                     <forkCount>2</forkCount>
                     <systemPropertyVariables>
