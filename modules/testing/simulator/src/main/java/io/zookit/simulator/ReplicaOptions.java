@@ -23,7 +23,7 @@ final class ReplicaOptions {
     private static final int SESSION_MILLIS_MIN = 100;
     private static final int SESSION_MILLIS_MAX = 10_000;
     private static final int HANDSHAKE_MILLIS = 2_000;
-    static final int SNAPSHOTS_RETAINED = 2;
+    private static final int SNAPSHOTS_RETAINED = 2;
     /**
      * The size of the buffer of recent changes. It holds only about ten changes, so that a change stream sometimes
      * resumes after the changes that it needs were discarded.

@@ -15,6 +15,9 @@ final class RecoveryScripts {
     private static final int WRITES_AFTER_THE_SNAPSHOT = 10;
     private static final int WRITES_MAX = 200;
 
+    /** Fills a log file in a few writes, so that a purge does not depend on when the storage starts a new file. */
+    private static final String FILLER = "x".repeat(1_500);
+
     private RecoveryScripts() {}
 
     /** The leader purges the start of the range that it is about to send. The follower gets a snapshot instead of a gap. */
@@ -28,8 +31,8 @@ final class RecoveryScripts {
         writeUntil(
                 cluster,
                 writer,
-                "the next snapshot causes a purge",
-                () -> cluster.process(3).plugin().snapshots().zxids().size() == ReplicaOptions.SNAPSHOTS_RETAINED);
+                "the leader has a snapshot",
+                () -> cluster.process(3).storage().snapshotZxid() != 0);
         for (int i = 0; i < WRITES_AFTER_THE_SNAPSHOT; i++) {
             writer.set("/value", "missed");
         }
@@ -146,7 +149,7 @@ final class RecoveryScripts {
     private static void writeUntil(
             ScriptedCluster cluster, ScriptedClient writer, String event, BooleanSupplier happened) {
         for (int i = 0; i < WRITES_MAX && !happened.getAsBoolean(); i++) {
-            writer.set("/value", "filler");
+            writer.set("/value", FILLER);
         }
         cluster.confirm(event, happened.getAsBoolean());
     }
