@@ -97,4 +97,14 @@ class SessionTableTest {
         session.on(SessionEvent.CLOSE_REQUESTED);
         assertEquals("session 0x1234abcd (4000 ms, closing)", session.toString());
     }
+
+    @Test
+    void nextContinuesAfterAnIdThatWasRemoved() {
+        Session<String> negative = table.add(-3, 4_000);
+        Session<String> positive = table.add(9, 4_000);
+        assertSame(negative, table.next(Long.MIN_VALUE));
+        table.remove(-3);
+        assertSame(positive, table.next(-3));
+        assertNull(table.next(9));
+    }
 }

@@ -118,4 +118,29 @@ class SessionTransitionsTest {
             assertEquals(!session.isLocal(), session.needsLease());
         }
     }
+
+    @Test
+    void attachingTheSameConnectionAgainDoesNotCloseIt() {
+        Session<String> session = attached(SessionState.GLOBAL);
+        assertNull(session.onAttached(OLD, TERM, true, 0));
+        assertEquals(OLD, session.connection());
+    }
+
+    @Test
+    void aSessionIsClosingOnceItsCloseIsRequested() {
+        for (Session<String> session : inEveryState()) {
+            session.on(SessionEvent.CLOSE_REQUESTED);
+            assertTrue(session.isClosing(), session.state()::name);
+        }
+        assertFalse(attached(SessionState.UPGRADING).isClosing());
+    }
+
+    @Test
+    void anUpgradedSessionKeepsItsCreationTime() {
+        Session<String> session = attached(SessionState.LOCAL);
+        session.created(1_000);
+        session.on(SessionEvent.UPGRADE_APPLIED);
+        session.created(2_000);
+        assertEquals(1_000, session.createdMillis());
+    }
 }

@@ -1,0 +1,92 @@
+package io.zookit.relay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.OpCode;
+import io.zookit.wire.RelayNotice.Kind;
+import io.zookit.wire.Xid;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the relay reports to its caller, and which of the caller's requests it declines. */
+class RelayStatusTest extends RelayFixture {
+    @Test
+    void aMoveIsAPauseUntilTheReplayEnds() {
+        assertEquals(0, relay.pauseMillis(now));
+        assertFalse(relay.isBoundToMember());
+        now = 100;
+        crash();
+        assertEquals(30, relay.pauseMillis(130));
+        assertFalse(relay.isServing() || relay.isMovable() || relay.isBoundToMember());
+
+        member(Xid.RELAY_RESUME, 10L, 0);
+        assertEquals(0, relay.pauseMillis(140));
+        assertTrue(relay.isMovable());
+    }
+
+    @Test
+    void aClosedSessionIsNotPaused() {
+        relay.memberClosed(now);
+        refuse(Kind.CLOSE, 0);
+        assertEquals(0, relay.pauseMillis(100));
+    }
+
+    @Test
+    void aMoveInProgressDeclinesAnotherOneAndKeepsItsState() {
+        call(0, OpCode.GET_DATA, "/a", true);
+        relay.move(now);
+        assertFalse(relay.isMovable());
+        relay.move(now);
+        relay.candidateConnected(now);
+        assertFalse(relay.releaseRetained("during the handshake"));
+        candidate(0, TIMEOUT, 7L, "password", false);
+        relay.move(now);
+        assertFalse(relay.releaseRetained("during the replay"));
+
+        assertEquals(List.of(1, 2), attempts);
+        assertXids(toMember, Xid.RELAY_WATCHES, Xid.RELAY_RESUME);
+    }
+
+    @Test
+    void aRebalanceIsGivenUpWhileReadingIsPaused() {
+        relay.memberReadPaused(true, now);
+        relay.move(now);
+        assertEquals(List.of(1), attempts);
+    }
+
+    @Test
+    void repeatingThatReadingIsNotPausedDoesNotHideSilence() {
+        relay.memberReadPaused(false, SILENCE - 1);
+        tickAt(SILENCE);
+        assertEquals(List.of(1, 2), attempts);
+    }
+
+    @Test
+    void aMemberThatRecoversBeforeTheCandidateConnectsKeepsTheSession() {
+        tickAt(SILENCE);
+        notice(Kind.HEARTBEAT, 10);
+        assertEquals(List.of(MoveCause.REQUESTED), cancels);
+        assertTrue(relay.isMovable());
+    }
+
+    @Test
+    void aShortSessionShortensTheSilenceTimeout() {
+        RelayOptions defaults = RelayOptions.DEFAULT;
+        assertSame(defaults, defaults.forSessionTimeout(0));
+        assertSame(defaults, defaults.forSessionTimeout(3_000));
+        assertEquals(new RelayOptions(249, 999, defaults.retainedBytesMax()), defaults.forSessionTimeout(2_999));
+        assertEquals(
+                RelayOptions.SILENCE_MILLIS_MIN, defaults.forSessionTimeout(1).silenceMillis());
+    }
+
+    @Test
+    void theHeartbeatIntervalIsPositiveAndShorterThanItsTimeout() {
+        assertThrows(IllegalArgumentException.class, () -> new RelayOptions(0, 2, 0));
+        assertThrows(IllegalArgumentException.class, () -> new RelayOptions(2, 2, 0));
+        assertEquals(1, new RelayOptions(1, 2, 0).heartbeatMillis());
+    }
+}
