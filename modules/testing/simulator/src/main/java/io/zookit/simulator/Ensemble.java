@@ -65,6 +65,10 @@ final class Ensemble {
     }
 
     static boolean hasSmallHistory(SimulationOptions options) {
+        FixedFeatures fixed = options.fixed();
+        if (fixed != null) {
+            return fixed.smallHistory();
+        }
         return options.seed() >= Deployment.FIRST_SEED
                 && new RandomStream(options.seed()).named("small history").percent(30);
     }

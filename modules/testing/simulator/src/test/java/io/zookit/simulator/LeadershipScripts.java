@@ -6,12 +6,16 @@ import static io.zookit.simulator.ScriptedCluster.SYNC_LIMIT_MILLIS;
 import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.simulator.ScriptedClient.Call;
 import io.zookit.simulator.ScriptedCluster.Builder;
+import io.zookit.wire.QuorumMessage;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** Scenarios about reconfiguration, and about a leader that loses its followers. */
+/** Scenarios about reconfiguration, and about a leader whose followers or disk fail. */
 final class LeadershipScripts {
+
+    private static final int LARGE_WRITES = 6;
+    private static final int SHORT_PAUSE_MILLIS = 25;
 
     private LeadershipScripts() {}
 
@@ -89,6 +93,52 @@ final class LeadershipScripts {
 
         cluster.require("L21", "the client is still connected", client.isConnected());
         cluster.recover();
+    }
+
+    /** Large writes wait for a follower that pauses briefly, instead of making the leader drop it. */
+    static void followerPausesDuringLargeWrites(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.heartbeats().smallHistory().start();
+        ScriptedClient writer = cluster.connect(3);
+        writer.create("/value");
+        cluster.recover();
+
+        cluster.pause(1, SHORT_PAUSE_MILLIS);
+        long pausedAt = cluster.loggedZxid(1);
+        Call last = startLargeWrites(writer);
+        cluster.await("the other follower has the writes", () -> cluster.loggedZxid(2) == pausedAt + LARGE_WRITES);
+        cluster.confirm("the paused follower lacks them", cluster.loggedZxid(1) == pausedAt);
+        last.await();
+        cluster.recover();
+
+        cluster.require(
+                "L20", "no follower has reconnected", cluster.received(3, QuorumMessage.FollowerInfo.class) == 0);
+    }
+
+    /** A leader whose disk stays stalled commits through its followers, and steps down once its backlog is full. */
+    static void leaderDiskStaysStalled(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.heartbeats().smallHistory().start();
+        ScriptedClient writer = cluster.connect(1);
+        cluster.recover();
+
+        cluster.stallDisk(3);
+        writer.create("/value");
+        cluster.confirm(
+                "a write is committed without the leader's disk",
+                cluster.process(3).promisedZxid() < cluster.committedZxid());
+        startLargeWrites(writer);
+
+        cluster.eventually("L3", "a follower takes over", () -> cluster.leads(1) || cluster.leads(2));
+        cluster.connect(1).create("/afterwards");
+        cluster.recover();
+    }
+
+    /** Pipelines writes that together exceed every limit of a small history, and returns the last one. */
+    private static Call startLargeWrites(ScriptedClient writer) {
+        String value = "x".repeat(Ensemble.SMALL_LINK_BYTES_MAX);
+        for (int i = 1; i < LARGE_WRITES; i++) {
+            writer.startSet("/value", value);
+        }
+        return writer.startSet("/value", value);
     }
 
     private static ClientOperation reconfigure(long... voters) {

@@ -49,6 +49,7 @@ final class ScriptedCluster {
         private int voters = 3;
         private SessionScope sessionScope = SessionScope.GLOBAL;
         private boolean heartbeats;
+        private boolean smallHistory;
         private Set<Long> apacheMembers = Set.of();
         private Set<Long> keeperMembers = Set.of();
 
@@ -68,6 +69,11 @@ final class ScriptedCluster {
 
         Builder heartbeats() {
             heartbeats = true;
+            return this;
+        }
+
+        Builder smallHistory() {
+            smallHistory = true;
             return this;
         }
 
@@ -99,7 +105,7 @@ final class ScriptedCluster {
                     true,
                     0,
                     0,
-                    new FixedFeatures(sessionScope, heartbeats, apacheMembers, keeperMembers)));
+                    new FixedFeatures(sessionScope, heartbeats, smallHistory, apacheMembers, keeperMembers)));
         }
     }
 

@@ -40,7 +40,10 @@ public enum ScriptedScenario {
     RECONFIGURATION_NEEDS_THE_OLD_QUORUM(
             LeadershipScripts::reconfigurationNeedsTheOldQuorum, Mutant.RECONFIGURATION_COUNTED_BY_NEW_MEMBERS, "I5"),
     LAST_FOLLOWER_PAUSES(LeadershipScripts::lastFollowerPauses, Mutant.LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN, "L21"),
-    LAST_FOLLOWER_DIES(LeadershipScripts::lastFollowerDies, Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE, "L21");
+    LAST_FOLLOWER_DIES(LeadershipScripts::lastFollowerDies, Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE, "L21"),
+    FOLLOWER_PAUSES_DURING_LARGE_WRITES(
+            LeadershipScripts::followerPausesDuringLargeWrites, Mutant.LAGGING_MEMBER_DROPPED_AT_ONCE, "L20"),
+    LEADER_DISK_STAYS_STALLED(LeadershipScripts::leaderDiskStaysStalled, Mutant.STUCK_LOG_CALLED_ALIVE, "L3");
 
     /** Higher seeds would turn on the features of random runs. */
     private static final int SEEDS_MAX = 9_999;
