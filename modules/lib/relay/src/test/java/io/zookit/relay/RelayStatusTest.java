@@ -2,11 +2,14 @@ package io.zookit.relay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.OpCode;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.Xid;
 import java.util.List;
@@ -88,5 +91,66 @@ class RelayStatusTest extends RelayFixture {
         assertThrows(IllegalArgumentException.class, () -> new RelayOptions(0, 2, 0));
         assertThrows(IllegalArgumentException.class, () -> new RelayOptions(2, 2, 0));
         assertEquals(1, new RelayOptions(1, 2, 0).heartbeatMillis());
+    }
+
+    @Test
+    void aMemberThatRecoversDuringItsReplayCompletesTheMove() {
+        call(0, OpCode.GET_DATA, "/a", true);
+        tickAt(SILENCE);
+        accept();
+        tickAt(2 * SILENCE);
+        assertEquals(List.of(1, 2, 3), attempts);
+        member(Xid.RELAY_WATCHES, 10L, 0);
+        assertEquals(List.of(MoveCause.REQUESTED), cancels);
+        assertEquals(2 * SILENCE, relay.pauseMillis(now));
+        member(Xid.RELAY_RESUME, 10L, 0);
+        assertTrue(relay.isMovable());
+    }
+
+    @Test
+    void aMoveWaitsForTheLastOutstandingResponse() {
+        client(1, OpCode.SYNC);
+        client(2, OpCode.SYNC);
+        relay.move(now);
+        member(1, 10L, 0);
+        assertEquals(List.of(1), attempts);
+        member(2, 10L, 0);
+        assertEquals(List.of(1, 2), attempts);
+    }
+
+    @Test
+    void aSessionThatIsBoundWhileTheCandidateConnectsStays() {
+        tickAt(SILENCE);
+        client(1, 777);
+        assertXids(toMember, 1);
+        relay.candidateConnected(now);
+        assertEquals(List.of(MoveCause.REQUESTED), cancels);
+        assertTrue(relay.isBoundToMember());
+    }
+
+    @Test
+    void aMemberThatReplaysReadsMeansItsCloseEvenAfterAnAbandonedAttempt() {
+        flags |= RelayNotice.REPLAYS_READS;
+        notice(Kind.HEARTBEAT, 10);
+        relay.move(now);
+        relay.candidateConnected(now);
+        relay.candidateClosed(now);
+        notice(Kind.CLOSE, 0);
+        assertEquals(List.of(CloseCause.CLOSED_BY_MEMBER), closes);
+    }
+
+    @Test
+    void aRepeatedEndOfTheReplayIsIgnored() {
+        member(Xid.RELAY_RESUME, 10L, 0);
+        assertXids(toClient);
+        assertTrue(relay.isMovable());
+    }
+
+    @Test
+    void aSessionStopsMovingWhenItsAttemptNumbersAreUsedUp() {
+        SessionStream stream = new SessionStream(effects, 1_000);
+        stream.state().notice(new RelayNotice(Kind.HEARTBEAT, 10, RelayNotice.MOVABLE, new byte[0]));
+        assertNull(stream.obstacle(RelayConnect.Move.ATTEMPT_MAX - 1));
+        assertEquals("the session has moved too often", stream.obstacle(RelayConnect.Move.ATTEMPT_MAX));
     }
 }

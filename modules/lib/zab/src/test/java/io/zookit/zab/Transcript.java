@@ -13,6 +13,7 @@ import io.zookit.model.TxnHeader;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.LearnerInfo;
+import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.TxnCodec;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
  *   server 1 of 1 2 3 fencing on · renew 5 · confirm · confirm-for 7      learners support session fencing, and it is shown
  *   server 1 of 1 2 3 link 4000 free 6000      the lag that the leader always queues, and the free memory for more
+ *   server 1 of 1 2 3 +4 masters on · transfer 2 · keeps · empty-snapshot      followers serve observers; calls of the driver
  *   propose 2/1 5000 · bytes 7      a proposal of that size; part of a message arrives
  *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
  *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
@@ -111,6 +113,9 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "reloaded" -> node.stateReloaded();
             case "snapshot-members" -> node.snapshotMembers(named(words, 1));
             case "installed" -> node.snapshotInstalled(zxid(words[1]), true);
+            case "empty-snapshot" -> node.snapshotWithoutData();
+            case "keeps" -> effects.add(node.keepsReceived() ? "keeps what it receives" : "keeps nothing");
+            case "transfer" -> node.transferLeadership(number(words[1]), outcome -> effects.add("transfer " + outcome));
             case "abandoned" -> node.snapshotAbandoned();
             case "snapshot-sent" -> node.snapshotSent(number(words[1]), zxid(words[2]));
             case "log-sent" -> node.logSent(number(words[1]));
@@ -169,6 +174,7 @@ final class Transcript implements ZabEffects, StorageEffects {
                 .withBounds(
                         Long.parseLong(options.getOrDefault("link", "1000000")),
                         Long.parseLong(options.getOrDefault("counter", "1000000")))
+                .withObserverMasters(options.containsKey("masters"))
                 .withReconfig(options.containsKey("reconfig"));
         if (options.containsKey("shadow")) {
             settings = settings.withObserverLimits(new ObserverLimits(1, 1, 0, 0, true));
@@ -295,6 +301,12 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "SESSIONFENCING" -> new QuorumMessage.SessionFencing(number(words[3]), List.of());
             case "RENEWLEASES" -> RENEW_LEASES;
             case "LEASESRENEWED" -> LEASES_RENEWED;
+            case "HEARTBEAT" -> new QuorumMessage.Heartbeat(100);
+            case "MEMBERUPDATE" -> new QuorumMessage.MemberUpdate(MemberState.unknown(1));
+            case "MEMBERSTATES" -> new QuorumMessage.MemberStates(List.of());
+            case "LEADERTRANSFER" -> new QuorumMessage.LeaderTransfer(number(words[3]));
+            case "RELAYCHANNEL" -> new QuorumMessage.RelayChannel((int) number(words[3]));
+            case "UNKNOWN" -> new QuorumMessage.Unknown(777);
             case "REQUEST" -> new QuorumMessage.Request(5, 1, (int) number(words[3]), new byte[0], null);
             case "REVALIDATE" -> new QuorumMessage.Revalidate(number(words[3]), 4000);
             case "REVALIDATED" -> new QuorumMessage.Revalidated(number(words[3]), true);
@@ -302,8 +314,11 @@ final class Transcript implements ZabEffects, StorageEffects {
         };
     }
 
-    /** Words: from 7 FOLLOWERINFO accepted 0 server 2, and perhaps version 1/1. */
+    /** Words: from 7 FOLLOWERINFO accepted 0 server 2, and perhaps version 1/1, or protocol and a hexadecimal version. */
     private LearnerInfo info(String[] words) {
+        if (words.length > 8 && words[7].equals("protocol")) {
+            return new LearnerInfo(number(words[6]), Integer.parseInt(words[8], 16), 0);
+        }
         long version = words.length > 8 ? zxid(words[8]) : 0;
         int flags = fencing ? LearnerInfo.SESSION_FENCING : 0;
         return new LearnerInfo(number(words[6]), LearnerInfo.PROTOCOL_VERSION | flags, version);

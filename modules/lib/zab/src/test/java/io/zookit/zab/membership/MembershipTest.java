@@ -2,6 +2,7 @@ package io.zookit.zab.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -135,5 +136,14 @@ class MembershipTest {
         Membership membership = Membership.parse("server.1=a:1:2\nserver.2=a:1:2\ngroup.1=1:2\nweight.2=0");
         assertFalse(new Vote(2, 9, 9).beats(new Vote(1, 0, 0), membership, membership));
         assertTrue(new Vote(1, 9, 9).beats(new Vote(2, 0, 0), membership, membership));
+    }
+
+    @Test
+    void groupsAndWeightsDistinguishMemberships() {
+        String servers = "server.1=a:1:2\nserver.2=b:1:2\n";
+        Membership grouped = Membership.parse(servers + "group.1=1:2");
+        assertEquals(grouped, Membership.parse(servers + "group.1=1:2"));
+        assertNotEquals(grouped, Membership.parse(servers + "group.1=1\ngroup.2=2"));
+        assertNotEquals(grouped, Membership.parse(servers + "group.1=1:2\nweight.1=2"));
     }
 }
