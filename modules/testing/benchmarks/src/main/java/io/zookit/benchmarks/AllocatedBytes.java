@@ -30,6 +30,7 @@ final class AllocatedBytes {
         return bytes;
     }
 
+    @SuppressWarnings("BanJNDI") // The agent is that of a local process which this program has started.
     private static long of(long process) throws IOException {
         try (JMXConnector connector = JMXConnectorFactory.connect(agent(process))) {
             ThreadMXBean threads = ManagementFactory.newPlatformMXBeanProxy(

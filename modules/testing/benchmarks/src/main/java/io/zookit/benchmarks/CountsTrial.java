@@ -60,7 +60,7 @@ final class CountsTrial {
                 ? 0
                 : (group.awaitLeader() + 1) % group.addresses().size();
         String counters = java.jcmd(group.processes().get(place), "PerfCounter.print");
-        table.add("startup" + suffix, "classes", group.name(), loadedClasses(counters));
+        table.add("startup" + suffix, "classes", group.name(), (double) loadedClasses(counters));
         double wakeups = IdleUsage.measure(group.processes(), List.of(), IDLE).stream()
                 .mapToDouble(IdleUsage::wakeups)
                 .sum();

@@ -151,7 +151,7 @@ final class FootprintTrial {
                                 exitCode,
                                 deployment.ensemble.servers().get(0).state()));
             }
-            table.add(title, "CPU ms", deployment.command.name(), ProcessCpu.endedChildrenMillis() - before);
+            table.add(title, "CPU ms", deployment.command.name(), (double) (ProcessCpu.endedChildrenMillis() - before));
         }
     }
 }
