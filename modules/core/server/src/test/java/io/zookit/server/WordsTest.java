@@ -154,11 +154,14 @@ class WordsTest {
     @Test
     void confReportsDataDirectories() throws IOException {
         try (TestServer server = TestServer.start(directory.resolve("1"))) {
+            Path files = directory.resolve("1/mapdb-1").toAbsolutePath();
+            long sizeBefore = DirectorySize.of(files);
             String response = sendCommand(server, "conf");
-            Path files = Path.of(response.replaceFirst("(?s).*\ndataDir=(.*?)\n.*", "$1"));
-            assertEquals(directory.resolve("1/mapdb-1").toAbsolutePath(), files);
+            assertTrue(response.contains("\ndataDir=" + files + "\n"), response);
             assertTrue(response.contains("\ndataLogDir=" + files + "\n"), response);
-            assertTrue(response.contains("\ndataDirSize=" + DirectorySize.of(files) + "\n"), response);
+            // The next log file is being preallocated, so the directory grows.
+            long size = Long.parseLong(response.replaceFirst("(?s).*\ndataDirSize=(\\d+)\n.*", "$1"));
+            assertTrue(sizeBefore > 0 && sizeBefore <= size && size <= DirectorySize.of(files), response);
         }
         try (TestServer server = TestServer.start(directory.resolve("2"), "plugin.storage", "memory")) {
             String response = sendCommand(server, "conf");

@@ -3,7 +3,6 @@ package io.zookit.fuzz;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zookit.model.OpCode;
 import io.zookit.operation.RequestDecoder;
-import io.zookit.pipeline.arrival.AuthPacketDecoder;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 

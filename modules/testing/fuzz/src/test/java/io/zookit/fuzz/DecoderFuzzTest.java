@@ -8,7 +8,6 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.RequestDecoder;
-import io.zookit.pipeline.arrival.AuthPacketDecoder;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.nio.charset.StandardCharsets;

@@ -1,13 +1,10 @@
-package io.zookit.pipeline.arrival;
+package io.zookit.fuzz;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.lmax.disruptor.EventPoller;
 import com.lmax.disruptor.RingBuffer;
-import io.zookit.fuzz.Bodies;
-import io.zookit.fuzz.Chance;
-import io.zookit.fuzz.Damage;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.Statistics;
@@ -19,6 +16,10 @@ import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.pipeline.schedule.RequestEvent;
+import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
+import io.zookit.pipeline.stage.decode.DecodeStage;
+import io.zookit.pipeline.stage.decode.PendingCommand;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.thread.StateExecutor;

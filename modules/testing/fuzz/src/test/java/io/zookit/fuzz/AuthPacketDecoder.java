@@ -1,14 +1,11 @@
-package io.zookit.pipeline.arrival;
+package io.zookit.fuzz;
 
-import io.zookit.fuzz.Decoder;
+import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
 /** Auth packets, after their header. */
-public final class AuthPacketDecoder implements Decoder<Object> {
-    /** The only one. */
-    public AuthPacketDecoder() {}
-
+final class AuthPacketDecoder implements Decoder<Object> {
     @Override
     public String name() {
         return "an auth packet";

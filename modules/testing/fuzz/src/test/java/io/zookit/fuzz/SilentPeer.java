@@ -1,4 +1,4 @@
-package io.zookit.pipeline.arrival;
+package io.zookit.fuzz;
 
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
