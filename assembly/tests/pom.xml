@@ -26,6 +26,7 @@
         <zookit.ensembleKills>8</zookit.ensembleKills>
         <zookit.partitions>5</zookit.partitions>
         <zookit.killRounds>8</zookit.killRounds>
+        <zookit.endurance.minutes>0</zookit.endurance.minutes>
         <zookit.growth.rounds>2</zookit.growth.rounds>
         <!-- The versions of Apache ZooKeeper with which the shadow and the migration are tested. -->
         <zookit.apacheVersions>3.9</zookit.apacheVersions>
@@ -273,6 +274,7 @@
                         <zookit.ensembleKills>${zookit.ensembleKills}</zookit.ensembleKills>
                         <zookit.partitions>${zookit.partitions}</zookit.partitions>
                         <zookit.killRounds>${zookit.killRounds}</zookit.killRounds>
+                        <zookit.endurance.minutes>${zookit.endurance.minutes}</zookit.endurance.minutes>
                         <zookit.growth.rounds>${zookit.growth.rounds}</zookit.growth.rounds>
                         <zookit.apacheVersions>${zookit.apacheVersions}</zookit.apacheVersions>
                         <zookit.faults.freshSeeds>${zookit.faults.freshSeeds}</zookit.faults.freshSeeds>
@@ -365,6 +367,7 @@
                 <zookit.ensembleKills>200</zookit.ensembleKills>
                 <zookit.partitions>50</zookit.partitions>
                 <zookit.killRounds>50</zookit.killRounds>
+                <zookit.endurance.minutes>60</zookit.endurance.minutes>
                 <zookit.growth.rounds>10</zookit.growth.rounds>
                 <zookit.apacheVersions>3.6.4,3.8.6,3.9</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>

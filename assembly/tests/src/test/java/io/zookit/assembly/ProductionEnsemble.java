@@ -109,7 +109,11 @@ final class ProductionEnsemble {
 
     /** Opens a session with the credentials of the application, which owns the root. */
     Client connect(String servers) throws Exception {
-        Client client = Client.connect(servers, Ledger.SESSION_TIMEOUT_MILLIS, clientSettings);
+        return connect(servers, Ledger.SESSION_TIMEOUT_MILLIS);
+    }
+
+    Client connect(String servers, int timeoutMillis) throws Exception {
+        Client client = Client.connect(servers, timeoutMillis, clientSettings);
         client.zk().addAuthInfo("digest", Client.bytes("app:password"));
         return client;
     }
@@ -226,10 +230,12 @@ final class ProductionEnsemble {
         return directory.resolve("server-" + id + ".pid");
     }
 
+    long pid(int id) throws Exception {
+        return Long.parseLong(Files.readString(pidFile(id)).strip());
+    }
+
     void kill(int id) throws Exception {
-        ProcessHandle server = ProcessHandle.of(
-                        Long.parseLong(Files.readString(pidFile(id)).strip()))
-                .orElse(null);
+        ProcessHandle server = ProcessHandle.of(pid(id)).orElse(null);
         Files.delete(pidFile(id));
         if (server != null) {
             server.destroyForcibly();

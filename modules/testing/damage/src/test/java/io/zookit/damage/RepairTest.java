@@ -3,6 +3,7 @@ package io.zookit.damage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -72,6 +73,21 @@ class RepairTest {
             assertTrue(member.hasMetric("data_repair_count", 1) && member.hasMetric("data_untrusted", 0));
             assertArrayEquals(
                     damaged, Files.readAllBytes(member.setAside().get(0).resolve(log)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECORDS", "BLOCKS"})
+    void aRepairKeepsTheSnapshotFormatOfTheDirectory(Layout layout) throws IOException {
+        try (Ensemble ensemble = filled(layout, 3)) {
+            Server member = ensemble.server(1).set("storage.mapdb.snapshotFormat", null);
+            damage(member);
+            ensemble.start(1, 2, 3);
+            znodes.assertComplete(member);
+
+            assertFalse(member.setAside().isEmpty());
+            String stored = Files.readString(member.dataDir.resolve("mapdb-1/value.snapshotFormat"));
+            assertTrue(stored.endsWith(layout.format), stored);
         }
     }
 
