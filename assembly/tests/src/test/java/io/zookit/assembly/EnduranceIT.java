@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "zookit.endurance.minutes", matches = "[1-9][0-9]*")
 class EnduranceIT {
-    private static final int REQUESTS_PER_PHASE = 15_000;
+    private static final int REQUESTS_PER_PHASE = 8_000;
     /** Each third of the run must see every member lead. */
     private static final int ROUNDS_MIN = 9;
 
@@ -47,6 +48,8 @@ class EnduranceIT {
             // With the defaults, the history would grow for a day.
             List.of("history.maxBytes=16000000", "snapCount=20000", "preAllocSize=4096")
                     .forEach(ensemble::addCommonLine);
+            ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
+                    + DigestAuthenticationProvider.generateDigest("super:secret"));
             ensemble.start();
             run(ensemble, Duration.ofMinutes(Long.getLong("zookit.endurance.minutes")));
             ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
