@@ -166,7 +166,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     }
 
     /**
-     * Returns the path for access checks. Only the leader knows the counter of a sequential znode, so zeros stand for it.
+     * Returns the path for access checks. Only the leader knows the counter of a sequential znode, so zeros replace it.
      * Without a suffix, the right to create {@code /a} would include {@code /a0000000001}.
      */
     private static String checkedPath(String path, Create request, AccessCheck check) {

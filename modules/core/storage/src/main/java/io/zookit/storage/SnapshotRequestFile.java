@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * A request for a snapshot, which a tool makes by creating an empty file in the data directory of a running server.
- * Whoever may purge that directory may make the request, so it needs no credentials and no port. The server renames the
+ * Any user who may purge that directory may send the request, so it needs no credentials and no port. The server renames the
  * file while it works, and deletes it if the snapshot succeeds. No step needs a free disk block.
  */
 public final class SnapshotRequestFile {

@@ -34,7 +34,7 @@ public final class MemberStatus {
         /** The mode as {@code srvr} reports it; absent if the member serves no clients. */
         ROLE,
         VERSION,
-        /** The commit from which the member was built, which tells builds with the same version apart. */
+        /** The commit from which the member was built, which distinguishes builds of the same version. */
         COMMIT,
         /** The last applied zxid. */
         ZXID,

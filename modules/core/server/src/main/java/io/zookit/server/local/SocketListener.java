@@ -39,7 +39,7 @@ public final class SocketListener implements AutoCloseable {
             try {
                 serve();
             } finally {
-                // After an Error, tools must not wait for a socket that nobody serves.
+                // After an Error, tools must not wait for a socket without a listener.
                 close();
             }
         });
