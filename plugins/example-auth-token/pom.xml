@@ -15,7 +15,7 @@
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-        <zookit.version>1.0.0-SNAPSHOT</zookit.version>
+        <zookit.version>1.0.0</zookit.version>
     </properties>
 
     <dependencies>
