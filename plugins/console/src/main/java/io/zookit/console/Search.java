@@ -3,6 +3,7 @@ package io.zookit.console;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.LinkedPath;
 import io.zookit.subtree.Response;
 import io.zookit.subtree.ResponseBytes;
 import java.nio.charset.StandardCharsets;
@@ -17,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A depth-first search of the znode tree that does a bounded amount of work per HTTP request. To save memory, unvisited
- * child names stay serialized. Each level stores a znode name instead of a full path, so memory grows linearly with the
- * depth of the tree. Subtrees that ACLs hide are counted and skipped. Thread-safe.
+ * child names stay serialized. Subtrees that ACLs hide are counted and skipped. Thread-safe.
  */
 final class Search implements Traversal {
     private static final int TOGETHER = 512;
@@ -39,31 +39,16 @@ final class Search implements Traversal {
     /** The bytes of the lists in {@link #levels}. Read without the lock. */
     private final AtomicLong heldBytes = new AtomicLong();
 
-    /**
-     * A znode, stored as its name and a reference to its parent. The root of the search has no parent, and its name is
-     * its full path.
-     */
-    private record Link(@Nullable Link parent, String name) {
-        String path() {
-            Deque<String> names = new ArrayDeque<>();
-            Link at = this;
-            for (; at.parent != null; at = at.parent) {
-                names.push(at.name);
-            }
-            return names.isEmpty() ? at.name : ZnodePath.child(at.name, String.join("/", names));
-        }
-    }
-
-    private record Visit(Link link, String path) {}
+    private record Visit(LinkedPath link, String path) {}
 
     /** The unvisited children of one znode. */
     private static final class Level {
-        private final Link parent;
+        private final LinkedPath parent;
         private final ResponseBytes names;
         private final int bytes;
         private int left;
 
-        Level(Link parent, ResponseBytes names) {
+        Level(LinkedPath parent, ResponseBytes names) {
             this.parent = parent;
             this.names = names;
             this.bytes = names.remaining();
@@ -128,7 +113,7 @@ final class Search implements Traversal {
     private List<Visit> take(int count) {
         List<Visit> visits = new ArrayList<>();
         if (start != null) {
-            visits.add(new Visit(new Link(null, start), start));
+            visits.add(new Visit(new LinkedPath(null, start), start));
             start = null;
         }
         long chars = 0;
@@ -138,7 +123,7 @@ final class Search implements Traversal {
             for (; level.left > 0 && visits.size() < count && chars < ResponseLimits.PAGE_CHARS; level.left--) {
                 String name = level.names.readName();
                 String path = ZnodePath.child(parent, name);
-                visits.add(new Visit(new Link(level.parent, name), path));
+                visits.add(new Visit(new LinkedPath(level.parent, name), path));
                 chars += path.length();
             }
             if (level.left == 0) {

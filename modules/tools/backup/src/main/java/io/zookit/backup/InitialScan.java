@@ -4,7 +4,7 @@ import io.zookit.client.AccessList;
 import io.zookit.client.Data;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
-import io.zookit.model.ZnodePath;
+import io.zookit.subtree.LinkedPath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,35 +39,14 @@ final class InitialScan {
         void end();
     }
 
-    /** A path as a link to its parent, so that paths waiting to be read share their prefixes. */
-    private static final class Link {
-        private final @Nullable Link parent;
-        /** The whole path if there is no parent. */
-        private final String name;
-
-        Link(@Nullable Link parent, String name) {
-            this.parent = parent;
-            this.name = name;
-        }
-
-        String path() {
-            Deque<String> components = new ArrayDeque<>();
-            Link link = this;
-            for (; link.parent != null; link = link.parent) {
-                components.push(link.name);
-            }
-            return components.isEmpty() ? link.name : ZnodePath.child(link.name, String.join("/", components));
-        }
-    }
-
     /** The children of a znode that have not been read yet. */
-    private record Names(Link parent, Iterator<String> left) {}
+    private record Names(LinkedPath parent, Iterator<String> left) {}
 
     /** A znode whose children have yet to be listed. */
-    private record Parent(Link link, int children) {}
+    private record Parent(LinkedPath link, int children) {}
 
     /** A znode whose ACL and data length are known. */
-    private record SizedZnode(Link link, String path, AccessList list) {}
+    private record SizedZnode(LinkedPath link, String path, AccessList list) {}
 
     private final BackupSource source;
     private final Set<String> excluded;
@@ -75,7 +54,7 @@ final class InitialScan {
 
     private final Deque<Names> names = new ArrayDeque<>();
     private final Deque<Parent> parents = new ArrayDeque<>();
-    private final Deque<Link> again = new ArrayDeque<>();
+    private final Deque<LinkedPath> again = new ArrayDeque<>();
     /** Znodes whose data has yet to be read. */
     private final Deque<SizedZnode> waiting = new ArrayDeque<>();
 
@@ -96,7 +75,7 @@ final class InitialScan {
     }
 
     void begin(String top) {
-        again.add(new Link(null, top));
+        again.add(new LinkedPath(null, top));
         advance();
     }
 
@@ -108,7 +87,7 @@ final class InitialScan {
         while (pendingRequests < REQUESTS_MAX
                 && waiting.size() < MULTI_READ_ZNODES_MAX
                 && pathChars < BackupSource.PENDING_PATH_CHARS_MAX) {
-            Link link = next();
+            LinkedPath link = next();
             if (link != null) {
                 requestAcl(link);
             } else if (!parents.isEmpty() && lists < LISTS_MAX) {
@@ -122,7 +101,7 @@ final class InitialScan {
         }
     }
 
-    private @Nullable Link next() {
+    private @Nullable LinkedPath next() {
         if (!again.isEmpty()) {
             return again.pop();
         }
@@ -133,7 +112,7 @@ final class InitialScan {
         while (!names.isEmpty()) {
             Names last = names.peek();
             if (last.left().hasNext()) {
-                return new Link(last.parent(), last.left().next());
+                return new LinkedPath(last.parent(), last.left().next());
             } else {
                 names.pop();
             }
@@ -145,9 +124,9 @@ final class InitialScan {
      * Requests a znode's ACL. The ACL is read before the data, because the stat in its response provides the data
      * length.
      */
-    private void requestAcl(Link link) {
+    private void requestAcl(LinkedPath link) {
         String path = link.path();
-        if (link.parent != null && excluded.contains(path)) {
+        if (link.hasParent() && excluded.contains(path)) {
             return;
         }
         pathChars += path.length();
@@ -215,7 +194,7 @@ final class InitialScan {
     }
 
     private void requestChildren(Parent parent) {
-        Link link = parent.link();
+        LinkedPath link = parent.link();
         String path = link.path();
         pathChars += path.length();
         pendingRequests++;

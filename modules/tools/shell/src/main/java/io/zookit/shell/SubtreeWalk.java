@@ -9,6 +9,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.LinkedPath;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -96,11 +97,8 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
 
     private record Result(Node node, Map<String, Stat> childStats) {}
 
-    /** A znode to visit. It links to its parent instead of storing its path, so that waiting znodes share their prefixes. */
-    private static final class PendingZnode {
-        private final @Nullable PendingZnode parent;
-        /** The whole path if there is no parent. */
-        private final String name;
+    /** A znode to visit. */
+    private static final class PendingZnode extends LinkedPath {
         /**
          * The stat from the parent's listing, or {@code null} if the listing had no stats. A stat here also proves that
          * the znode is readable.
@@ -111,20 +109,9 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         private @Nullable CompletableFuture<Result> response;
 
         PendingZnode(@Nullable PendingZnode parent, String name, @Nullable Stat stat) {
-            this.parent = parent;
-            this.name = name;
+            super(parent, name);
             this.stat = stat;
             this.depth = parent == null ? 0 : parent.depth + 1;
-        }
-
-        String path() {
-            Deque<String> names = new ArrayDeque<>();
-            PendingZnode znode = this;
-            while (znode.parent != null) {
-                names.push(znode.name);
-                znode = znode.parent;
-            }
-            return names.isEmpty() ? znode.name : ZnodePath.child(znode.name, String.join("/", names));
         }
     }
 
