@@ -355,22 +355,14 @@
                                 <concat destfile="${distribution.directory}/conf/zoo_sample.cfg" append="true" fixlastline="true">
                                     <fileset dir="plugins" includes="${distribution}.cfg"/>
                                 </concat>
-                                <!-- Converts each line of the list, such as auth-digest, to a pattern for that plugin's jars. -->
-                                <copy file="plugins/${distribution}.list" tofile="${project.build.directory}/plugin-ids" overwrite="true">
+                                <!-- Converts each line of the list, such as auth-digest, to a pattern for that plugin's jars.
+                                     zkAssemble.sh is not used, because the build must not need bash. -->
+                                <copy file="plugins/${distribution}.list" tofile="${project.build.directory}/plugin-jars" overwrite="true">
                                     <filterchain>
-                                        <striplinecomments>
-                                            <comment value="#"/>
-                                            <comment value="-"/>
-                                        </striplinecomments>
                                         <tokenfilter>
+                                            <replaceregex pattern="#.*|^-.*" replace=""/>
                                             <trim/>
                                             <ignoreblank/>
-                                        </tokenfilter>
-                                    </filterchain>
-                                </copy>
-                                <copy file="${project.build.directory}/plugin-ids" tofile="${project.build.directory}/plugin-jars" overwrite="true">
-                                    <filterchain>
-                                        <tokenfilter>
                                             <replaceregex pattern="$" replace="/target/plugin/*.jar"/>
                                         </tokenfilter>
                                     </filterchain>
@@ -389,7 +381,7 @@
                                 </delete>
                                 <resourcecount property="plugins.listed">
                                     <tokens>
-                                        <file file="${project.build.directory}/plugin-ids"/>
+                                        <file file="${project.build.directory}/plugin-jars"/>
                                         <linetokenizer/>
                                     </tokens>
                                 </resourcecount>
