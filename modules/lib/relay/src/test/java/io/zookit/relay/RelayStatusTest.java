@@ -153,4 +153,28 @@ class RelayStatusTest extends RelayFixture {
         assertNull(stream.obstacle(RelayConnect.Move.ATTEMPT_MAX - 1));
         assertEquals("the session has moved too often", stream.obstacle(RelayConnect.Move.ATTEMPT_MAX));
     }
+
+    @Test
+    void aLateSignOfLifeFromAClosedMemberDoesNotEndTheSearch() {
+        tickAt(SILENCE);
+        relay.memberClosed(now);
+        relay.memberReceiving(now);
+        assertEquals(List.of(), cancels);
+        accept();
+        member(Xid.RELAY_RESUME, 10L, 0);
+        assertTrue(relay.isServing());
+    }
+
+    @Test
+    void aSessionThatIsBoundDuringItsReplayRetainsNoCredentials() {
+        client(Xid.AUTH, OpCode.AUTH, 0, "digest", "a:b");
+        member(Xid.AUTH, 0L, 0);
+        crash();
+        client(1, 777);
+        member(Xid.AUTH, 0L, 0);
+        member(Xid.RELAY_RESUME, 10L, 0);
+        assertXids(toClient, Xid.AUTH);
+        assertTrue(relay.isBoundToMember());
+        assertEquals(0, relay.retainedBytes());
+    }
 }

@@ -11,7 +11,9 @@ import io.zookit.wire.Quorum;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.election.Vote;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
@@ -145,5 +147,22 @@ class MembershipTest {
         assertEquals(grouped, Membership.parse(servers + "group.1=1:2"));
         assertNotEquals(grouped, Membership.parse(servers + "group.1=1\ngroup.2=2"));
         assertNotEquals(grouped, Membership.parse(servers + "group.1=1:2\nweight.1=2"));
+    }
+
+    @Test
+    void addressesAndVersionsDistinguishMemberships() {
+        Membership membership = Membership.parse("server.1=a:1:2");
+        assertNotEquals(membership, Membership.parse("server.1=b:1:2"));
+        assertNotEquals(membership, membership.withVersion(1));
+        assertNotEquals(membership, null);
+    }
+
+    @Test
+    void theConstructorRejectsANegativeWeight() {
+        Membership parsed = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.2=0");
+        MembershipFormatException refusal = assertThrows(
+                MembershipFormatException.class,
+                () -> new Membership(0, parsed.members(), parsed.groups(), new TreeMap<>(Map.of(2L, -1L))));
+        assertEquals("weight.2 is -1; the minimum is 0", refusal.getMessage());
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Acl;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -45,5 +46,13 @@ class FirstWriteTest {
             assertFalse(HistoryOrigin.isPresent(config));
             assertEquals(HistoryOrigin.UNKNOWN, HistoryOrigin.in(config));
         }
+    }
+
+    @Test
+    void creationsAndDeletionsAreWritesButSessionsAndFailuresAreNot() {
+        assertTrue(isWrite(new Txn.Create(OpCode.CREATE, "/a", new byte[0], Acl.OPEN_UNSAFE, false, 0, 1)));
+        assertTrue(isWrite(new Txn.Delete(OpCode.DELETE, "/a")));
+        assertFalse(isWrite(new Txn.CreateSession(4000)));
+        assertFalse(isWrite(new Txn.Rejected(ErrorCode.NO_NODE.code())));
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.zab.tracker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.QuietEffects;
 import org.junit.jupiter.api.Test;
 
@@ -17,5 +18,18 @@ class LearnerTest {
         learner.step(Learner.Step.SERVING);
         learner.deadlineMillis(20);
         assertEquals(20, learner.deadlineMillis());
+    }
+
+    @Test
+    void aTransactionAbove256KibIsChargedTwiceItsSize() {
+        int dense = 256 << 10;
+        assertEquals(2L * (dense + 1) - dense, queuedHeapBytes(dense + 1) - queuedHeapBytes(dense));
+        assertEquals(1, queuedHeapBytes(dense) - queuedHeapBytes(dense - 1));
+    }
+
+    private static long queuedHeapBytes(int txnBytes) {
+        Learner learner = new Learner(new QuietEffects(), 1, 10);
+        learner.send(new QuorumMessage.Proposal(1, new byte[txnBytes]), txnBytes);
+        return learner.heapBytes(learner.unconfirmedBytes());
     }
 }
