@@ -35,7 +35,7 @@ public record Membership(
 
     /**
      * Validates that there is at least one voter, that the groups, if any, contain exactly the voters, each once, and
-     * that no weight is negative.
+     * that no weight is negative and the weight of each group fits in a {@code long}.
      *
      * @throws MembershipFormatException if validation fails
      */
@@ -67,6 +67,17 @@ public record Membership(
         weights.forEach((id, weight) -> {
             if (weight < 0) {
                 throw new MembershipFormatException("weight." + id + " is " + weight + "; the minimum is 0");
+            }
+        });
+        groups.forEach((group, ids) -> {
+            long total = 0;
+            for (long id : ids) {
+                total += weights.getOrDefault(id, 1L);
+                // After an overflow, even the empty set would have more than half of the total.
+                if (total < 0) {
+                    throw new MembershipFormatException(
+                            "the weights of group." + group + " add up to more than " + Long.MAX_VALUE);
+                }
             }
         });
     }

@@ -165,4 +165,13 @@ class MembershipTest {
                 () -> new Membership(0, parsed.members(), parsed.groups(), new TreeMap<>(Map.of(2L, -1L))));
         assertEquals("weight.2 is -1; the minimum is 0", refusal.getMessage());
     }
+
+    @Test
+    void theWeightsOfAGroupMustNotOverflow() {
+        String text = "server.1=a:1:2\nserver.2=b:1:2\ngroup.1=1:2\nweight.1=";
+        Quorum heaviest = Membership.parse(text + (Long.MAX_VALUE - 1)).quorum();
+        assertTrue(heaviest.contains(Set.of(1L)));
+        assertFalse(heaviest.contains(Set.of(2L)));
+        assertThrows(MembershipFormatException.class, () -> Membership.parse(text + Long.MAX_VALUE));
+    }
 }
