@@ -16,6 +16,7 @@ import io.zookit.zab.tracker.BroadcastState;
 import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MembershipTracker;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
@@ -285,8 +286,9 @@ final class Broadcast implements BroadcastState {
     private long designatedLeader() {
         Membership next = members.newest();
         ServerLine self = next.member(members.self());
-        ServerLine before = members.active().member(members.self());
-        if (self != null && self.voter() && before != null && self.addresses().equals(before.addresses())) {
+        // A leader that is not a voter steps down before it can propose.
+        ServerLine before = Objects.requireNonNull(members.active().member(members.self()));
+        if (self != null && self.voter() && self.addresses().equals(before.addresses())) {
             return members.self();
         }
         long best = members.self();

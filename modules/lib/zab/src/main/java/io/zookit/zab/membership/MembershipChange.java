@@ -63,7 +63,7 @@ public record MembershipChange(
     public Outcome applyTo(MembershipStatus status, int votersMin, long zxid) {
         Membership now = status.membership();
         Membership proposed = status.proposed();
-        if (proposed != null && proposed.version() != now.version()) {
+        if (proposed != null) {
             return refused(
                     ErrorCode.RECONFIG_IN_PROGRESS,
                     "the change of " + Zxid.text(proposed.version()) + " is in progress");

@@ -46,7 +46,7 @@ public final class Reconfiguration {
         }
         try {
             Txn txn = TxnCodec.read(new JuteReader(record.duplicate())).txn();
-            byte[] data = txn instanceof Txn.SetData set ? set.data() : null;
+            byte[] data = ((Txn.SetData) txn).data();
             return data == null ? null : Membership.parse(data).withVersion(zxid);
         } catch (WireFormatException | MembershipFormatException e) {
             return null;

@@ -256,7 +256,9 @@ public final class Learners {
                     .mapToLong(each -> each.heapBytes(each.allowanceBytes()))
                     .max()
                     .orElse(0);
-            if (needed < reservedBytes && effects.reserveBacklog(needed)) {
+            if (needed < reservedBytes) {
+                // A decrease always succeeds.
+                effects.reserveBacklog(needed);
                 reservedBytes = needed;
             }
         }
