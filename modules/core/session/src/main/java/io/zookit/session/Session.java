@@ -74,7 +74,11 @@ public final class Session<C> {
 
     /** Detaches a closed connection, and returns whether it was the attached one. */
     public boolean onDisconnected(C closed) {
-        return closed == connection && apply(SessionEvent.DISCONNECTED, null, term, REVOKED);
+        if (closed != connection) {
+            return false;
+        }
+        apply(SessionEvent.DISCONNECTED, null, term, REVOKED);
+        return true;
     }
 
     /** Renews the lease from the time of a connection's activity. Returns false if the renewal is obsolete. */
@@ -94,16 +98,19 @@ public final class Session<C> {
             return false;
         }
         state = transition.to();
-        switch (transition.connection()) {
-            case UNCHANGED -> {}
+        connection = switch (transition.connection()) {
+            case UNCHANGED -> connection;
             case FENCE, ATTACH -> {
                 generation++;
-                connection = newer;
                 term = newTerm;
+                yield newer;
             }
-            case DETACH -> connection = null;
-            case RETAIN -> term = newTerm;
-        }
+            case DETACH -> null;
+            case RETAIN -> {
+                term = newTerm;
+                yield connection;
+            }
+        };
         leaseEndNanos = switch (transition.lease()) {
             case UNCHANGED -> leaseEndNanos;
             case GRANT -> leaseStartNanos + timeoutMillis * LEASE_NANOS_PER_TIMEOUT_MILLI;

@@ -81,7 +81,10 @@ final class MemberSearch<M> {
             return false;
         }
         candidate = effects.connect(each -> !each.equals(member) && current.allows(each));
-        if (candidate == null && member != null && current.cause() != MoveCause.REQUESTED && current.allowsAll()) {
+        if (candidate == null
+                && member != null
+                && current.cause() != MoveCause.REQUESTED
+                && !current.hasPermanentRefusal()) {
             // The member has the only address, which may be a load balancer with other members behind it.
             candidate = effects.connect(member::equals);
         }

@@ -57,8 +57,8 @@ final class Move<M> {
         return !refusing.contains(member) && (target == null || target.equals(member));
     }
 
-    boolean allowsAll() {
-        return refusing.isEmpty() && target == null;
+    boolean hasPermanentRefusal() {
+        return !refusing.isEmpty();
     }
 
     /** Grows with each timeout, because a move waits for the disks of a quorum. */
