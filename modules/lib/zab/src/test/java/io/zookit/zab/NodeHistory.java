@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The events that lead a node into a state, in the notation of {@link Transcript}. Immutable, so that many assertions can
@@ -49,6 +50,13 @@ record NodeHistory(String events) {
         Transcript transcript = new Transcript();
         transcript.play(events);
         return transcript.play(event).lines().skip(1).map(String::strip).toList();
+    }
+
+    /** Returns the effects of further calls that have no notation. */
+    List<String> effectsOf(Consumer<ZabNode> calls) {
+        Transcript transcript = new Transcript();
+        transcript.play(events);
+        return transcript.effectsOf(calls);
     }
 
     /** Asserts that an event has, among others, an effect that starts with a text. */

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +56,13 @@ import org.jspecify.annotations.Nullable;
  *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
  *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
  *   vote 2 LOOKING 3 1/5 round 1 epoch 1 members 2/2 1 2 3 · from -1 NEWLEADER 3 members 2/2 1 2 3
+ *   vote 2 LOOKING 3 1/5 round 1 epoch 1 format 0      an old format; or needs-abstainers in place of format 0
+ *   server 4 of 1 2 3 +4 delay 500 · from -1 LEADERINFO 2 supervised      observer.reconnectDelayMs; a Zookit leader
  * </pre>
  */
 final class Transcript implements ZabEffects, StorageEffects {
+    private static final String NEEDS_ABSTAINERS = "#needsAbstainers\n";
+
     private final List<String> effects = new ArrayList<>();
     private ZabNode node;
     private Membership membership;
@@ -83,6 +88,13 @@ final class Transcript implements ZabEffects, StorageEffects {
             }
         }
         return played.toString().stripTrailing() + "\n";
+    }
+
+    /** Returns the effects of calls that have no notation. */
+    List<String> effectsOf(Consumer<ZabNode> calls) {
+        effects.clear();
+        calls.accept(node);
+        return List.copyOf(effects);
     }
 
     // ---- events
@@ -178,6 +190,8 @@ final class Transcript implements ZabEffects, StorageEffects {
                 .withReconfig(options.containsKey("reconfig"));
         if (options.containsKey("shadow")) {
             settings = settings.withObserverLimits(new ObserverLimits(1, 1, 0, 0, true));
+        } else if (options.containsKey("delay")) {
+            settings = settings.withObserverLimits(new ObserverLimits(1, 1, 0, Integer.parseInt(options.get("delay"))));
         }
         StoredState stored = new StoredState(
                 Long.parseLong(options.getOrDefault("accepted", "0")),
@@ -241,13 +255,15 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     private ElectionNotification vote(String[] words) {
+        boolean old = words.length > 9 && words[9].equals("format");
         return new ElectionNotification(
                 PeerState.valueOf(words[2]),
                 words[3].equals("-") ? Membership.NO_SERVER : number(words[3]),
                 words[4].equals("-") ? Membership.NO_SERVER : zxid(words[4]),
                 number(words[6]),
                 words[8].equals("-") ? Membership.NO_SERVER : number(words[8]),
-                config(words));
+                old ? Integer.parseInt(words[10]) : ElectionNotification.CURRENT_VERSION,
+                old ? null : config(words));
     }
 
     /** Words from 9 on: nothing, members 2/2 1 2 3, or origin 5, then perhaps write 1/2 (- for none), then perhaps committed. */
@@ -255,6 +271,9 @@ final class Transcript implements ZabEffects, StorageEffects {
         if (words.length > 9 && words[9].equals("origin")) {
             String write = words.length > 12 ? new FirstWrite(firstWrite(words[12]), words.length > 13).comment() : "";
             return HistoryOrigin.addTo(membership.text() + write, number(words[10]));
+        }
+        if (words.length > 9 && words[9].equals("needs-abstainers")) {
+            return (NEEDS_ABSTAINERS + membership.text()).getBytes(StandardCharsets.UTF_8);
         }
         return bytes(words.length > 9 ? named(words, 10) : membership);
     }
@@ -272,7 +291,10 @@ final class Transcript implements ZabEffects, StorageEffects {
         return switch (words[2]) {
             case "FOLLOWERINFO" -> new QuorumMessage.FollowerInfo(number(words[4]), info(words));
             case "OBSERVERINFO" -> new QuorumMessage.ObserverInfo(number(words[4]), info(words));
-            case "LEADERINFO" -> new QuorumMessage.LeaderInfo(number(words[3]), LearnerInfo.PROTOCOL_VERSION);
+            case "LEADERINFO" ->
+                new QuorumMessage.LeaderInfo(
+                        number(words[3]),
+                        LearnerInfo.PROTOCOL_VERSION | (words.length > 4 ? LearnerInfo.SUPERVISION : 0));
             case "ACKEPOCH" -> new QuorumMessage.AckEpoch(zxid(words[3]), (int) number(words[5]));
             case "DIFF" -> new QuorumMessage.Diff(zxid(words[3]));
             case "TRUNC" -> new QuorumMessage.Trunc(zxid(words[3]));
@@ -328,8 +350,11 @@ final class Transcript implements ZabEffects, StorageEffects {
 
     @Override
     public void sendVote(long serverId, ElectionNotification vote) {
+        boolean needs =
+                vote.config() != null && new String(vote.config(), StandardCharsets.UTF_8).contains(NEEDS_ABSTAINERS);
         effects.add("vote to " + serverId + ": " + vote.state() + " " + name(vote.leader()) + " " + text(vote.zxid())
-                + " round " + vote.round() + " epoch " + name(vote.peerEpoch()) + config(vote.config()));
+                + " round " + vote.round() + " epoch " + name(vote.peerEpoch()) + config(vote.config())
+                + (needs ? " needs-abstainers" : ""));
     }
 
     @Override

@@ -1,0 +1,57 @@
+package io.zookit.zab;
+
+import static io.zookit.zab.NodeHistory.acceptedFollower;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Which membership a learner activates during a synchronization. */
+class PendingMembershipTest {
+    private final NodeHistory accepted = acceptedFollower("reconfig on");
+
+    @Test
+    void activatesNoReconfigurationThatIsMissingFromItsLog() {
+        List<String> effects = accepted.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 1/7 1 2")
+                .effectsOf("from -1 ACTIVATE 1/7 leader 3");
+        assertEquals(
+                List.of(
+                        "close -1: the leader commits 0x100000007; the last it sent is 0x100000003",
+                        "connect election 1"),
+                effects);
+    }
+
+    @Test
+    void activatesTheMembershipOfACompleteSnapshotAfterTheLeaderIsLost() {
+        NodeHistory lost = accepted.then("from -1 SNAP 1/9", "cut -1");
+        assertEquals(List.of("members [2, 3, 5] version 1/8"), lost.effectsOf("snapshot-members 1/8 2 3 5"));
+        lost.then("snapshot-members 1/8 2 3 5", "installed 1/9")
+                .assertEffect("time 60", "vote to 3: LOOKING 2 1/9 round 2 epoch 1 members [2, 3, 5] version 1/8");
+    }
+
+    @Test
+    void onlyALaterReconfigurationInTheLogProvesACommitWhenTheLeaderIsLost() {
+        NodeHistory two = accepted.then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3 4")
+                .then("from -1 COMMIT 1/4", "from -1 RECONFIGURATION 1/5 1 2 3");
+        assertEquals(List.of("members [1, 2, 3, 4] version 1/4"), activatedAtCut(two));
+        assertEquals(List.of(), activatedAtCut(two.then("from -1 NEWLEADER 2 members 1/7 1 2")));
+
+        NodeHistory namedLater = accepted.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 9/0 1 2")
+                .then("from -1 RECONFIGURATION 2/1 1 2 3", "from -1 RECONFIGURATION 2/2 2 3");
+        assertEquals(List.of(), activatedAtCut(namedLater));
+    }
+
+    @Test
+    void doesNotActivateAMembershipAgainWhenTheLeaderIsLost() {
+        NodeHistory serving = accepted.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3")
+                .then("saved 2 2", "from -1 UPTODATE", "from -1 RECONFIGURATION 2/1 1 2 3 4")
+                .then("from -1 ACTIVATE 2/1 leader 3", "from -1 RECONFIGURATION 2/2 1 2 3");
+        assertEquals(List.of(), activatedAtCut(serving));
+    }
+
+    private static List<String> activatedAtCut(NodeHistory learner) {
+        return learner.effectsOf("cut -1").stream()
+                .filter(effect -> effect.startsWith("members"))
+                .toList();
+    }
+}
