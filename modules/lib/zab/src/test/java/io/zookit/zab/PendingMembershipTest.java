@@ -49,6 +49,18 @@ class PendingMembershipTest {
         assertEquals(List.of(), activatedAtCut(serving));
     }
 
+    @Test
+    void takesTheVersionOfAnInterruptedSynchronizationOnlyIfTheNextLeaderNamesItAgain() {
+        NodeHistory again = accepted.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3", "saved 2 2")
+                .then("cut -1", "time 60", "vote 3 LEADING 3 1/3 round 5 epoch 3")
+                .then("vote 1 FOLLOWING 3 1/3 round 5 epoch 3", "leader -2", "from -2 LEADERINFO 3", "saved 3 2")
+                .then("from -2 DIFF 1/3");
+        for (String version : List.of("1/0", "2/0")) {
+            again.then("from -2 NEWLEADER 3 members " + version + " 1 2 3", "saved 3 3")
+                    .assertEffect("from -2 UPTODATE", "members [1, 2, 3] version " + version);
+        }
+    }
+
     private static List<String> activatedAtCut(NodeHistory learner) {
         return learner.effectsOf("cut -1").stream()
                 .filter(effect -> effect.startsWith("members"))

@@ -154,6 +154,7 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void enter() {
+        pending.dropUnlogged();
         link.dialAfter(observer ? retries.observerConnectDelayMillis() : 0);
     }
 

@@ -27,6 +27,17 @@ final class PendingMembership {
         this.members = members;
     }
 
+    /**
+     * Drops a pending membership that is in no log, because an earlier leader only named it in NEWLEADER. If that leader's
+     * epoch never started, the version can exceed that of the committed membership. Otherwise the new leader names it again.
+     */
+    void dropUnlogged() {
+        Membership proposed = members.proposed();
+        if (proposed != null && Zxid.counter(proposed.version()) == 0) {
+            members.proposed(null);
+        }
+    }
+
     /** Records a reconfiguration in the received history. */
     void inHistory(Membership next, long committedZxid) {
         settle(committedZxid);
