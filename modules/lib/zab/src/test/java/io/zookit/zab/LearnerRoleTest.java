@@ -61,6 +61,15 @@ class LearnerRoleTest {
     }
 
     @Test
+    void appliesNothingWhenAnEpochBecomesDurableDuringATruncation() {
+        NodeHistory truncating = dialingFollower("accepted 2 current 0")
+                .then("leader -1", "from -1 LEADERINFO 2", "from -1 TRUNC 1/2")
+                .then("from -1 PROPOSAL 2/1", "from -1 COMMIT 2/1");
+        truncating.assertIgnores("saved 2 1");
+        truncating.then("saved 2 1", "truncated 1/2").assertEffect("reloaded", "commit 2/1");
+    }
+
+    @Test
     void aFullBacklogLimitsTheReadingOfALearnerOnly() {
         NodeHistory follower = servingFollower("memory 10").then("from -1 PROPOSAL 2/1");
         follower.assertEffect("keeps", "keeps nothing");

@@ -1,5 +1,6 @@
 package io.zookit.zab.election;
 
+import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
@@ -152,6 +153,7 @@ public final class Looking extends ActiveRole {
 
     @Override
     public void logReplaced() {
+        Check.state(!voting, "the log is not replaced while this server votes");
         beginIfReady();
     }
 
@@ -160,7 +162,7 @@ public final class Looking extends ActiveRole {
      * is then unknown.
      */
     private void beginIfReady() {
-        if (!voting && !storage.log().isBusy() && clock.nowMillis() >= beginMillis) {
+        if (!storage.log().isBusy() && clock.nowMillis() >= beginMillis) {
             begin();
         }
     }

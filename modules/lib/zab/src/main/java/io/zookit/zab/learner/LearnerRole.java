@@ -1,5 +1,6 @@
 package io.zookit.zab.learner;
 
+import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MemberState;
@@ -331,9 +332,12 @@ public final class LearnerRole extends ActiveRole {
 
     /** Applies the leader's commits. Before UPTODATE they count as committed only if the leader is known to have a quorum. */
     private void applyCommits() {
-        if (handshake.isComplete() || (established && !storage.log().isBusy())) {
+        if (storage.log().isBusy()) {
+            return;
+        }
+        if (handshake.isComplete() || established) {
             storage.commit(history.committedZxid());
-        } else if (!storage.log().isBusy()) {
+        } else {
             storage.replayIfLong(history.committedZxid());
         }
     }
@@ -369,7 +373,8 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void logReplaced() {
-        if (!handshake.receivesHistory() || !history.replaced()) {
+        Check.state(handshake.receivesHistory(), "a learner's log is replaced only while it receives the history");
+        if (!history.replaced()) {
             return;
         }
         handshake.recordLeaderActivity();
