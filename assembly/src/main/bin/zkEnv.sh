@@ -257,9 +257,11 @@ add_daemon_options() {
   # By default the optimizing compiler inlines most of the request path into each of its callers. These limits more than halve its CPU time,
   # so a process reaches full speed sooner.
   add_default_options -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
-  # Startup runs many methods and short loops that are never needed again. Optimizing them would compete with the startup for the CPU.
-  add_default_options -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=10000 -XX:Tier4CompileThreshold=60000 \
-    -XX:Tier4BackEdgeThreshold=400000
+  # Startup runs many methods and short loops that are never needed again. Compiling them would compete with the startup for the CPU.
+  add_default_options -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000 \
+    -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=400000
+  # Code that collects a profile is slow, so a method starts to collect one only when the optimizing compiler has no backlog.
+  add_default_options -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=0
   # Before Java 25, a thread wakes 20 times per second to update some of the counters that jstat shows.
   [ "$JAVA_FEATURE_VERSION" -ge 25 ] || add_default_options -XX:PerfDataSamplingInterval=1000
 }
