@@ -54,6 +54,7 @@ if [ ! "$here/target/apache/lib" -nt "$here/apache/pom.xml" ]; then
 fi
 
 echo "distribution: $zookit, built $(date -r "$zookit/lib" '+%F %T')" >&2
+"$zookit/bin/zkServer.sh" version >&2
 exec "${driver[@]}" \
   --zookit-home "$zookit" \
   --apache-class-path "$here/apache/conf:$here/target/apache/lib/*" \

@@ -1,6 +1,7 @@
 package io.zookit.benchmarks;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,10 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The summary table, with a line for each figure of each row. It shows the median of each server, and the first server's
- * median divided by that of each other server.
+ * median divided by that of each other server, with the range of that ratio in the single rounds.
  */
 final class SummaryTable {
 
@@ -80,12 +82,24 @@ final class SummaryTable {
                     Median.of(samples(line, server), Sample::driverShare) > LoadResult.LARGEST_DRIVER_SHARE;
             cells.add(number(median(line, server)) + (isDriverBound ? "*" : ""));
         }
-        servers.stream().skip(1).forEach(other -> cells.add(number(ratio(line, other))));
+        servers.stream().skip(1).forEach(other -> cells.add(number(ratio(line, other)) + range(line, other)));
         return cells;
     }
 
     private double ratio(Line line, String other) {
         return median(line, servers.get(0)) / median(line, other);
+    }
+
+    /** Formats the lowest and the highest ratio of the single rounds, or nothing if they do not differ. */
+    private String range(Line line, String other) {
+        List<Sample> own = samples(line, servers.get(0));
+        List<Sample> others = samples(line, other);
+        DoubleSummaryStatistics ratios = IntStream.range(0, Math.min(own.size(), others.size()))
+                .mapToDouble(round -> own.get(round).value() / others.get(round).value())
+                .summaryStatistics();
+        return ratios.getMin() < ratios.getMax()
+                ? " (" + number(ratios.getMin()) + " to " + number(ratios.getMax()) + ")"
+                : "";
     }
 
     private double median(Line line, String server) {

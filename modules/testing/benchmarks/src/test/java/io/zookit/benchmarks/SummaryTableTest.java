@@ -26,6 +26,18 @@ class SummaryTableTest {
     }
 
     @Test
+    void theRangeComparesTheServersWithinEachRound() {
+        SummaryTable table = new SummaryTable(SERVERS, List.of());
+        for (double[] round : new double[][] {{30, 10}, {20, 40}, {100, 20}}) {
+            table.add("restart", "ms", "zookit", round[0]);
+            table.add("restart", "ms", "apache", round[1]);
+        }
+        assertEquals(
+                "| restart | ms | 30.0 | 20.0 | - | 1.50 (0.500 to 5.00) | - |",
+                table.print().lines().toList().get(2));
+    }
+
+    @Test
     void aNameSelectsTheServersAndTheirState() {
         SummaryRow row = row("cold-set-100@3");
         assertEquals("set 100 B, three servers, after startup", row.title());
