@@ -57,7 +57,7 @@ final class EventLoops {
             return thread;
         };
         return new EventLoops(
-                new MultiThreadIoEventLoopGroup(settings.threads(), remembering, polling),
+                QuietEventLoop.group(settings.threads(), remembering, polling),
                 epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class,
                 started);
     }
