@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.zookit.spi.storage.ValueStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is known to have been in the log. It is stored outside the log, so that it reveals a log file that was shortened,
@@ -62,6 +64,21 @@ record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, L
                 new ArrayList<>(epochEnds.subList(Math.max(0, epochEnds.size() + 1 - EPOCHS_MAX), epochEnds.size()));
         ends.add(zxid);
         return new DurablePosition(lastZxid, acceptedEpoch, unconfirmed, List.copyOf(ends));
+    }
+
+    // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof DurablePosition that
+                && lastZxid == that.lastZxid
+                && acceptedEpoch == that.acceptedEpoch
+                && unconfirmed == that.unconfirmed
+                && epochEnds.equals(that.epochEnds);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(lastZxid, acceptedEpoch, unconfirmed, epochEnds);
     }
 
     boolean exceeds(long zxid) {

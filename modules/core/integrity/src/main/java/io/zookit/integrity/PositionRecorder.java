@@ -60,7 +60,7 @@ final class PositionRecorder {
     /** Writes the position if it has changed. */
     synchronized void save() {
         DurablePosition position = current();
-        if (!closed && !position.text().equals(saved.text())) {
+        if (!closed && !position.equals(saved)) {
             values.put(StoredValues.POSITION, position.text().getBytes(UTF_8));
             saved = position;
         }

@@ -41,6 +41,19 @@ class DurablePositionTest {
     }
 
     @Test
+    void positionsAreEqualExactlyIfTheirStoredFormsAre() {
+        List<String> texts = List.of("1 9 2 0 5", "1 a 2 0 5", "1 9 3 0 5", "1 9 2 1 5", "1 9 2 0 6", "1 9 2 0");
+        for (String one : texts) {
+            for (String other : texts) {
+                assertEquals(
+                        one.equals(other),
+                        DurablePosition.parse(one).equals(DurablePosition.parse(other)),
+                        one + " and " + other);
+            }
+        }
+    }
+
+    @Test
     void truncationLowersTheStoredPosition() {
         PositionRecorder recorder = new PositionRecorder(new CachedValues(stored, Set.of()));
         recorder.reached(9);
