@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -214,6 +215,13 @@ public final class RealDisk implements DiskCalls {
 
     @Override
     public long usableBytes(Path directory) throws IOException {
+        // Finding the file store reads the whole mount table. File needs one system call, but reports a failure as 0.
+        if (directory.getFileSystem().equals(FileSystems.getDefault())) {
+            long usable = directory.toFile().getUsableSpace();
+            if (usable > 0) {
+                return usable;
+            }
+        }
         FileStore volume = Files.getFileStore(directory);
         return quirks.usableBytes(directory, volume.getUsableSpace(), volume.getTotalSpace());
     }

@@ -1,13 +1,17 @@
 package io.zookit.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,14 @@ class FreeSpaceTest {
                 throw new AssertionError("no files are needed");
             }
         };
+    }
+
+    @Test
+    void onlyAnExistingDirectoryHasFreeSpace() throws IOException {
+        long usable = real.usableBytes(root);
+
+        assertTrue(usable > 0 && usable <= Files.getFileStore(root).getTotalSpace());
+        assertThrows(NoSuchFileException.class, () -> real.usableBytes(root.resolve("missing")));
     }
 
     @Test
