@@ -13,7 +13,9 @@ import org.slf4j.LoggerFactory;
 /** Takes the snapshots that {@code zkTool.sh purge --reclaim} requests through a {@link SnapshotRequestFile}. */
 final class SnapshotRequestWatcher implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequestWatcher.class);
-    private static final long POLL_MILLIS = 1_000;
+
+    /** The tool withdraws its request after 10 seconds. Polling also works on file systems that report no changes. */
+    private static final long POLL_MILLIS = 2_000;
 
     private final SnapshotRequestFile request;
     private final LongSupplier takeSnapshot;
