@@ -62,11 +62,17 @@ case "$1" in
     if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$ZK_SERVER_HEAP" -lt 32000 ] && use_class_archive; then
       tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
     fi
-    # The jars that every command needs come first, because Java opens them in this order.
-    classpath=""
-    for jar in "$ZOOLIBDIR"/{zookit-cli-,picocli-,slf4j-api-,zookit-,}*.jar; do
-      [[ "$classpath:" == *":$jar:"* ]] || classpath="$classpath:$jar"
+    # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
+    first_jars="" own_jars="" other_jars=""
+    for jar in "$ZOOLIBDIR"/*.jar; do
+      case "${jar##*/}" in
+        jline-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
+        zookit-cli-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
+        zookit-*) own_jars+=":$jar" ;;
+        *) other_jars+=":$jar" ;;
+      esac
     done
+    classpath="$first_jars$own_jars$other_jars"
     main=(-cp "${classpath#:}" io.zookit.cli.Main)
     ;;
   keys | plugin | resync) default_tool_flags ;;

@@ -2,6 +2,7 @@ package io.zookit.status;
 
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,5 +74,21 @@ record Observation(
     /** Returns whether the member rejected the probe for a reason that other clients may not share. */
     boolean mayServeOthers() {
         return state == MemberState.UNKNOWN && (detail == null || !detail.contains(CERTIFICATE_OUT_OF_DATE));
+    }
+
+    // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Observation that
+                && Objects.equals(id, that.id)
+                && Objects.equals(address, that.address)
+                && state == that.state
+                && Objects.equals(detail, that.detail)
+                && report.equals(that.report);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(id, address, state, detail, report);
     }
 }

@@ -3,9 +3,11 @@ package io.zookit.wire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A host and a port.
@@ -65,6 +67,17 @@ public record Endpoint(String host, int port) {
     /** Returns the host, in brackets if it is an IPv6 address. */
     public String bracketedHost() {
         return host.contains(":") ? "[" + host + "]" : host;
+    }
+
+    // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Endpoint that && port == that.port && Objects.equals(host, that.host);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Objects.hashCode(host) + port;
     }
 
     @Override

@@ -31,6 +31,8 @@ import picocli.CommandLine.Option;
         description =
                 "Operates ZooKeeper-compatible servers and their data. Commands work while the server is running, unless noted.",
         synopsisSubcommandLabel = "COMMAND",
+        // Searching for them would parse the annotations of all inherited methods.
+        addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
         footer = {
             "",

@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "status",
         description = "Show the members, health and fault tolerance of an ensemble.",
+        addMethodSubcommands = false,
         exitCodeOnInvalidInput = StatusCommand.EXIT_UNKNOWN,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {

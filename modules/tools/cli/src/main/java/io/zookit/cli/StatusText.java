@@ -10,7 +10,6 @@ import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +96,8 @@ final class StatusText {
         return value == null ? "-" : Escapes.controls(value.toString());
     }
 
-    private static String bytes(@Nullable Long bytes) {
+    /** Formats a size with one decimal place, in the largest binary unit that fits. */
+    static String bytes(@Nullable Long bytes) {
         if (bytes == null || bytes < KIBI) {
             return bytes == null ? "-" : bytes + " B";
         }
@@ -106,7 +106,9 @@ final class StatusText {
         for (; value >= KIBI; unit++) {
             value /= KIBI;
         }
-        return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
+        // Formatting a decimal number would load the JDK's locale data.
+        long tenths = Math.round(value * 10);
+        return tenths / 10 + "." + tenths % 10 + " " + UNITS.get(unit);
     }
 
     private static String line(Election election) {
