@@ -259,7 +259,9 @@ add_daemon_options() {
   add_default_options -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
   # Startup runs many methods and short loops that are never needed again. Compiling them would compete with the startup for the CPU.
   add_default_options -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000 \
-    -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=400000
+    -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=15000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=400000
+  # Those methods are mostly the JDK's. The request path, in io.zookit and io.netty, is compiled sooner.
+  add_default_options -XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,io.*::*,0.25'
   # Code that collects a profile is slow, so a method starts to collect one only when the optimizing compiler has no backlog.
   add_default_options -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=0
   # Before Java 25, a thread wakes 20 times per second to update some of the counters that jstat shows.
