@@ -1,9 +1,9 @@
 package io.zookit.server;
 
+import io.zookit.wire.ProductVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.module.ModuleDescriptor;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -27,7 +27,7 @@ final class ServerVersion {
 
     /** Returns the standard output of {@code zkServer.sh version}. */
     static String line() {
-        return "Zookit, version: " + own() + ", ZooKeeper protocol " + PROTOCOL;
+        return "Zookit, version: " + ProductVersion.get() + ", ZooKeeper protocol " + PROTOCOL;
     }
 
     /** Returns the build number, which selects the upgrade steps, and the commit of the sources. */
@@ -51,18 +51,12 @@ final class ServerVersion {
                 .filter(commit -> !commit.isEmpty() && !commit.startsWith("$"));
     }
 
-    /** Returns the Zookit version, or {@code development} if the code is not packaged. */
-    static String own() {
-        ModuleDescriptor descriptor = ServerVersion.class.getModule().getDescriptor();
-        return descriptor == null ? "development" : descriptor.rawVersion().orElse("development");
-    }
-
     /**
      * Returns the text that follows {@code Zookeeper version:}, in Apache ZooKeeper's format. Monitoring tools parse
      * the version up to the comma and the date after {@code built on}.
      */
     static String text() {
-        return PROTOCOL + "-zookit-" + own() + ", built on "
+        return PROTOCOL + "-zookit-" + ProductVersion.get() + ", built on "
                 + BUILT_ON.format(builtAt().atOffset(ZoneOffset.UTC));
     }
 

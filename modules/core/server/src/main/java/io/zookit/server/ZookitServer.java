@@ -30,6 +30,7 @@ import io.zookit.storage.SnapshotRequestFile;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageComparison;
 import io.zookit.storage.guard.GuardedStorage;
+import io.zookit.wire.ProductVersion;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,7 +135,7 @@ public final class ZookitServer implements AutoCloseable {
     private void run(Config config, PluginSource source) {
         LOG.info(
                 "Zookit {} (ZooKeeper protocol {}) on Java {}. {}",
-                ServerVersion.own(),
+                ProductVersion.get(),
                 ServerVersion.PROTOCOL,
                 Runtime.version(),
                 ServerVersion.revision());

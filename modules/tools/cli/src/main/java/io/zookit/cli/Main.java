@@ -8,6 +8,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.ProductVersion;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -156,6 +157,7 @@ public final class Main {
     private CommandLine commandLine(List<Class<?>> commands) {
         CommandLine line = new CommandLine(this);
         commands.forEach(line::addSubcommand);
+        setVersion(line, "Zookit, version: " + ProductVersion.get());
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
@@ -166,6 +168,14 @@ public final class Main {
             return exitCode(failure);
         });
         return line;
+    }
+
+    /** Sets the output of {@code --version}, which every command accepts. */
+    private static void setVersion(CommandLine command, String version) {
+        command.getCommandSpec().version(version);
+        for (CommandLine subcommand : command.getSubcommands().values()) {
+            setVersion(subcommand, version);
+        }
     }
 
     private static int exitCode(Exception failure) {

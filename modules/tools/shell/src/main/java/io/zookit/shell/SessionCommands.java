@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
+import io.zookit.wire.ProductVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -135,7 +136,6 @@ final class SessionCommands {
     }
 
     private static void version(Shell shell, Arguments arguments) {
-        String version = SessionCommands.class.getPackage().getImplementationVersion();
-        shell.out().println("ZooKeeper CLI version: " + (version == null ? "unknown" : version) + " (Zookit)");
+        shell.out().println("ZooKeeper CLI version: " + ProductVersion.get() + " (Zookit)");
     }
 }
