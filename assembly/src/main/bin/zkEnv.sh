@@ -209,15 +209,16 @@ inspect_user_flags() {
   for flag in "${all_user_flags[@]}"; do
     flag="${flag//[\"\']/}"
     case "$flag" in
-      -Xmx*) heap="${flag#-Xmx}" ;;
+      -Xmx* | -mx*) heap="${flag#*mx}" ;;
       -XX:MaxHeapSize=*) heap="${flag#*=}" ;;
-      -Xms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:InitialRAM*) user_initial_heap=yes ;;
+      -Xms* | -ms* | -XX:InitialHeapSize=* | -XX:MinHeapSize=* | -XX:InitialRAM*) user_initial_heap=yes ;;
       -XX:+UseG1GC) user_selects_collector=yes ;;
       # A file of options may configure the collector too.
       -XX:?Use*GC | -XX:?AggressiveHeap | -Xgc* | @* | -XX:Flags=* | -XX:VMOptionsFile=*) user_selects_collector=yes user_tunes_collector=yes ;;
       -Xmn* | -XX:*NewSize* | -XX:OldSize=* | -XX:NewRatio=* | -XX:*GCPause* | -XX:*Tenur* | -XX:G1* | -XX:*HeapOccupancy*) user_tunes_collector=yes ;;
     esac
   done
+  add_options_of_files
   [[ "$heap" =~ ^([0-9]+)([kKmMgGtT]?)$ ]] || return 0
   heap_megabytes=$((10#${BASH_REMATCH[1]}))
   case "${BASH_REMATCH[2]}" in
@@ -226,6 +227,24 @@ inspect_user_flags() {
     [gG]) heap_megabytes=$((heap_megabytes << 10)) ;;
     [tT]) heap_megabytes=$((heap_megabytes << 20)) ;;
   esac
+}
+
+# Adds to all_user_flags the options in the files that it names.
+add_options_of_files() {
+  local flag file prefix words
+  for flag in "${all_user_flags[@]}"; do
+    flag="${flag//[\"\']/}"
+    case "$flag" in
+      @*) file="${flag#@}" prefix="" ;;
+      -XX:VMOptionsFile=*) file="${flag#*=}" prefix="" ;;
+      -XX:Flags=*) file="${flag#*=}" prefix="-XX:" ;;
+      *) continue ;;
+    esac
+    if [ -f "$file" ] && [ -r "$file" ]; then
+      read -r -d '' -a words < <(sed 's/#.*//' "$file") || true
+      all_user_flags+=("${words[@]/#/$prefix}")
+    fi
+  done
 }
 
 # Returns whether the user's options set the -XX option of this name. Call after inspect_user_flags.
@@ -243,17 +262,24 @@ add_default_options() {
   done
 }
 
-# Adds the default options of a long-running JVM to java_command. Call after inspect_user_flags.
-add_daemon_options() {
+# Exits if ZOO_FOOTPRINT has an unknown value.
+check_footprint() {
   case "${ZOO_FOOTPRINT:-default}" in
-    default) ;;
-    # Only the fast compiler runs.
-    small) user_sets TieredCompilation || add_default_options -XX:TieredStopAtLevel=1 ;;
+    default | small) ;;
     *)
       echo "ZOO_FOOTPRINT=$ZOO_FOOTPRINT is not valid. Use small or default." >&2
       exit 2
       ;;
   esac
+}
+
+# Adds the default options of a long-running JVM to java_command. Call after inspect_user_flags.
+add_daemon_options() {
+  check_footprint
+  if [ "${ZOO_FOOTPRINT:-}" = small ] && [[ "${all_user_flags[*]}" != *-XX:-TieredCompilation* ]]; then
+    # Only the fast compiler runs.
+    add_default_options -XX:TieredStopAtLevel=1
+  fi
   # By default the optimizing compiler inlines most of the request path into each of its callers. These limits more than halve its CPU time,
   # so a process reaches full speed sooner.
   add_default_options -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9
@@ -261,7 +287,9 @@ add_daemon_options() {
   add_default_options -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000 \
     -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=15000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=400000
   # Those methods are mostly the JDK's. The request path, in io.zookit and io.netty, is compiled sooner.
-  add_default_options -XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,io.*::*,0.25'
+  if [[ "${all_user_flags[*]}" != *CompileThresholdScaling* ]]; then
+    java_command+=(-XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,io.*::*,0.25')
+  fi
   # Code that collects a profile is slow, so a method starts to collect one only when the optimizing compiler has no backlog.
   add_default_options -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=0
   # Before Java 25, a thread wakes 20 times per second to update some of the counters that jstat shows.

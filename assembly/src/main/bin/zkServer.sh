@@ -555,6 +555,7 @@ case "$verb" in
   restart)
     echo "Using config: $ZOOCFG" >&2
     build_jmx_flags
+    check_footprint
     stop && start
     ;;
   status)

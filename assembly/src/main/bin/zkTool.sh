@@ -51,6 +51,35 @@ tool_flags=()
 modules=(--module-path "$ZOOLIBDIR" --add-modules ALL-DEFAULT "${secure_modules[@]}")
 [ "$JAVA_FEATURE_VERSION" -lt 22 ] || modules+=("--enable-native-access=io.zookit.kernel")
 main=("${modules[@]}" -m io.zookit.cli/io.zookit.cli.Main)
+# Returns whether the user's options set a class path, which use_class_path would replace, or refer to modules.
+user_sets_paths() {
+  local flag
+  for flag in "${all_user_flags[@]}"; do
+    case "$flag" in
+      -cp | -classpath | --class-path* | -Djava.class.path=* | -p | --*module* | --add-*) return 0 ;;
+    esac
+  done
+  return 1
+}
+use_class_path() {
+  local first_jars own_jars other_jars jar classpath
+  # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
+  if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$ZK_SERVER_HEAP" -lt 32000 ] && use_class_archive; then
+    tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
+  fi
+  # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
+  first_jars="" own_jars="" other_jars=""
+  for jar in "$ZOOLIBDIR"/*.jar; do
+    case "${jar##*/}" in
+      jline-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
+      zookit-cli-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
+      zookit-*) own_jars+=":$jar" ;;
+      *) other_jars+=":$jar" ;;
+    esac
+  done
+  classpath="$first_jars$own_jars$other_jars"
+  main=(-cp "${classpath#:}" io.zookit.cli.Main)
+}
 case "$1" in
   # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
   # so they can run from the class path, which spares Java the resolution of modules.
@@ -58,22 +87,7 @@ case "$1" in
     default_tool_flags
     # Few methods run often enough to repay their compilation.
     tool_flags+=(-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000)
-    # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
-    if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$ZK_SERVER_HEAP" -lt 32000 ] && use_class_archive; then
-      tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
-    fi
-    # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
-    first_jars="" own_jars="" other_jars=""
-    for jar in "$ZOOLIBDIR"/*.jar; do
-      case "${jar##*/}" in
-        jline-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
-        zookit-cli-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
-        zookit-*) own_jars+=":$jar" ;;
-        *) other_jars+=":$jar" ;;
-      esac
-    done
-    classpath="$first_jars$own_jars$other_jars"
-    main=(-cp "${classpath#:}" io.zookit.cli.Main)
+    user_sets_paths || use_class_path
     ;;
   keys | plugin | resync) default_tool_flags ;;
   takeover)

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The collector options that zkServer.sh and zkGateway.sh choose, as the JVM reports them. */
@@ -89,9 +90,33 @@ class CollectorOptionsIT {
         assertFalse(flags.contains(SMALL_START), flags);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx24m", "-mx24m"})
+    void theSmallStartDoesNotExceedTheMaximumHeap(String option) throws Exception {
+        assertFalse(flags(Map.of("SERVER_JVMFLAGS", option)).contains(SMALL_START));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JDK_JAVA_OPTIONS, @, -XX:",
+        "JAVA_TOOL_OPTIONS, -XX:VMOptionsFile=, -XX:",
+        "SERVER_JVMFLAGS, -XX:Flags=, ''"
+    })
+    void anOptionInAFileReplacesTheDefault(String variable, String option, String prefix) throws Exception {
+        Path file = Files.writeString(directory.resolve("options"), prefix + "MaxInlineLevel=12\n");
+        String flags = flags(Map.of(variable, option + file));
+
+        assertTrue(flags.contains("-XX:MaxInlineLevel=12 ") && flags.contains("-XX:FreqInlineSize=100 "), flags);
+    }
+
     @Test
-    void theSmallStartDoesNotExceedTheMaximumHeap() throws Exception {
-        assertFalse(flags(Map.of("SERVER_JVMFLAGS", "-Xmx24m")).contains(SMALL_START));
+    void theUsersCompileCommandReplacesOnlyTheSameCommand() throws Exception {
+        String scaling = "CompileThresholdScaling,io.*::*";
+
+        assertTrue(flags(Map.of("SERVER_JVMFLAGS", "-XX:CompileCommand=exclude,a.B::c"))
+                .contains(scaling));
+        assertFalse(flags(Map.of("SERVER_JVMFLAGS", "-XX:CompileThresholdScaling=2"))
+                .contains(scaling));
     }
 
     @Test

@@ -53,6 +53,11 @@ class ScriptIT {
         assertRun(0, "Mode: standalone", "status", configuration);
         assertRun(1, "already running as process " + pid, "start", configuration);
 
+        try (Running refused = run(Map.of("ZOO_FOOTPRINT", "tiny"), "restart", configuration)) {
+            assertEquals(2, refused.exitCode(), refused.text());
+        }
+        assertTrue(alive(pid), "a restart that cannot succeed stops nothing");
+
         assertRun(0, "Stopping zookeeper ... STOPPED", "restart", configuration);
         assertFalse(alive(pid), "the first process has ended");
         assertNotEquals(pid, pid());

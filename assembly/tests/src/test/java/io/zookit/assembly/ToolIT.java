@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
@@ -27,6 +28,31 @@ class ToolIT {
         try (Running tool = Running.start(directory, Map.of(), command)) {
             assertEquals(exitCode, tool.exitCode(), tool.text());
             return tool;
+        }
+    }
+
+    @Test
+    void theToolsReportTheVersion() throws Exception {
+        String version = "version: " + System.getProperty("zookit.version");
+        for (String command : List.of("zkTool.sh -V", "zkTool.sh member add --version", "zkTool.sh dump -V")) {
+            String[] words = command.split(" ", -1);
+            String text =
+                    run(0, words[0], Arrays.copyOfRange(words, 1, words.length)).text();
+            assertTrue(text.contains(version), command + ": " + text);
+        }
+        String shell = run(0, "zkCli.sh", "-server", "127.0.0.1:" + Server.freePort(), "version")
+                .text();
+        assertTrue(shell.contains(version), shell);
+    }
+
+    @Test
+    void theEnsembleCommandsKeepTheUsersClassPath() throws Exception {
+        List<String> command =
+                List.of(DISTRIBUTION.directory().resolve("bin/zkTool.sh").toString(), "status", "--help");
+        try (Running tool = Running.start(
+                directory, Map.of("CLIENT_JVMFLAGS", "-cp login.jar -XshowSettings:properties"), command)) {
+            assertEquals(0, tool.exitCode(), tool.text());
+            assertTrue(tool.text().contains("java.class.path = login.jar"), tool.text());
         }
     }
 
