@@ -313,8 +313,9 @@ add_small_heap_options() {
 # Fills tool_flags with the default options of a short-lived JVM. They precede user_flags, so that the user's options take precedence. Java
 # refuses to start with two collectors, so none is selected if the user's options select one or may do so through a file.
 default_tool_flags() {
-  tool_flags=(-XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR)
+  tool_flags=(-Dslf4j.internal.verbosity=ERROR)
   inspect_user_flags
+  user_sets TieredStopAtLevel || tool_flags+=(-XX:TieredStopAtLevel=1)
   [ -n "$user_selects_collector" ] || tool_flags+=(-XX:+UseSerialGC)
 }
 

@@ -86,7 +86,9 @@ case "$1" in
   status | session | owner | top | slow | move-leader | drain | member | reload | help | -h | --help)
     default_tool_flags
     # Few methods run often enough to repay their compilation.
-    tool_flags+=(-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000)
+    if [[ "${all_user_flags[*]}" != *-XX:Tier3* ]]; then
+      tool_flags+=(-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000)
+    fi
     user_sets_paths || use_class_path
     ;;
   keys | plugin | resync) default_tool_flags ;;

@@ -135,6 +135,18 @@ class CollectorOptionsIT {
     }
 
     @Test
+    void anOptionInAVariableOfJavaReplacesTheDefaultOfATool() throws Exception {
+        String options = "-XX:TieredStopAtLevel=3 -XX:Tier3CompileThreshold=77";
+        String tool = Distribution.built().directory().resolve("bin/zkTool.sh").toString();
+        String flags = printedFlags(
+                Map.of("JAVA_TOOL_OPTIONS", options, "JVMFLAGS", "-XX:+PrintCommandLineFlags -version"),
+                List.of(tool, "status"));
+
+        assertTrue(
+                flags.contains("-XX:TieredStopAtLevel=3 ") && flags.contains("-XX:Tier3CompileThreshold=77 "), flags);
+    }
+
+    @Test
     void anUnknownFootprintIsRefused() throws Exception {
         try (Running run = Running.start(directory, Map.of("ZOO_FOOTPRINT", "tiny"), gateway())) {
             assertEquals(2, run.exitCode(), run.text());
