@@ -27,7 +27,7 @@ final class GrowthTrial {
     private static final int STEP = 10;
     private static final int FEWEST_ZNODES = 10_000;
     private static final int CHILDREN_MAX = 1_000_000;
-    private static final List<Integer> SESSIONS = List.of(1_000, 5_000, 19_000);
+    private static final List<Integer> SESSIONS = List.of(1_000, 5_000, 15_000);
     private static final List<Integer> WATCHES = List.of(10_000, 100_000, 1_000_000);
     private static final int WATCHES_PER_REQUEST = 10_000;
 
