@@ -31,13 +31,13 @@ class VoteResponseTest {
 
     @Test
     void remembersTheNotificationsOf256NonVoters() {
-        NodeHistory asked = new NodeHistory("server 1 of 1 2 3").then("start");
+        NodeHistory responder = new NodeHistory("server 1 of 1 2 3").then("start");
         for (int id = 100; id < 100 + 256; id++) {
-            asked = asked.then(inquiry(id));
+            responder = responder.then(inquiry(id));
         }
-        asked.assertIgnores(inquiry(100));
+        responder.assertIgnores(inquiry(100));
 
-        NodeHistory overflowed = asked.then(inquiry(99));
+        NodeHistory overflowed = responder.then(inquiry(99));
         overflowed.assertEffect(inquiry(100), "vote to 100: LOOKING 1");
         overflowed.assertIgnores(inquiry(101));
     }
