@@ -45,7 +45,7 @@ class AdminIT {
 
     @Test
     void everyListedCommandResponds() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Server server = Server.start(
                         Distribution.built(),
                         directory,
@@ -83,7 +83,7 @@ class AdminIT {
 
     @Test
     void sheddingClosesAShareOfTheConnectionsAndKeepsTheirSessions() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Server server = Server.start(Distribution.built(), directory, "admin.serverPort=" + port);
                 Client first = Client.connect(server);
                 Client second = Client.connect(server)) {
@@ -131,7 +131,7 @@ class AdminIT {
 
     @Test
     void eachMemberReportsEnsembleState() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).observer(3)) {
             ensemble.start(1);
             ensemble.start(2);

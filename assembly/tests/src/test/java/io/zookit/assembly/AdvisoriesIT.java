@@ -29,7 +29,7 @@ class AdvisoriesIT {
     @TempDir
     Path directory = Path.of("");
 
-    private final int admin = Server.freePort();
+    private final int admin = Ports.free();
 
     private Server start(String... lines) throws InterruptedException {
         return Server.start(Distribution.built(), directory, lines);
@@ -124,7 +124,7 @@ class AdvisoriesIT {
 
     @Test
     void aKerberosPrincipalWithoutAHostIsNotAMember() throws Exception {
-        try (Kerberos kerberos = new Kerberos(SaslClientsIT.REALM, directory.resolve("kdc"))) {
+        try (Kerberos kerberos = new Kerberos(Kerberos.REALM, directory.resolve("kdc"))) {
             Path realms = kerberos.configuration(directory.resolve("krb5.conf"));
             Path jaas = Files.writeString(
                     directory.resolve("jaas.conf"),
@@ -140,7 +140,7 @@ class AdvisoriesIT {
                     .started("-Djava.security.auth.login.config=" + jaas, "-Djava.security.krb5.conf=" + realms)) {
                 ensemble.start(1);
                 ensemble.start(2);
-                Waiting.until(() -> ensemble.text().contains("eve@" + SaslClientsIT.REALM), ensemble::text);
+                Waiting.until(() -> ensemble.text().contains("eve@" + Kerberos.REALM), ensemble::text);
                 assertFalse(ensemble.member(1).serves() || ensemble.member(2).serves(), ensemble::text);
             }
         }

@@ -64,7 +64,7 @@ final class ApacheServer implements AutoCloseable {
     }
 
     private static ApacheServer start(Path directory, List<String> options, String classPath, String... configuration) {
-        int port = Server.freePort();
+        int port = Ports.free();
         Path file = Server.writeConfiguration(directory, port, configuration);
         Running running = Running.start(directory, Map.of(), command(options, classPath, file));
         if (!ApacheProcess.awaitServing(port, running::lives)) {

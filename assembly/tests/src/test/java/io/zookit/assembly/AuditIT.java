@@ -93,7 +93,7 @@ class AuditIT {
         }
         Path ours = directory.resolve("ours");
         logback(ours);
-        int port = Server.freePort();
+        int port = Ports.free();
         Server.writeConfiguration(ours, port, "extendedTypesEnabled=true");
         try (Running server = Running.start(
                 ours,

@@ -77,7 +77,7 @@ class AuthorizationIT {
 
     @Test
     void thePolicyAppliesToTheConsoleSnapshotsTheHistoryAndTheTools() throws Exception {
-        int admin = Server.freePort();
+        int admin = Ports.free();
         try (Server server = Server.start(
                         kit,
                         directory,

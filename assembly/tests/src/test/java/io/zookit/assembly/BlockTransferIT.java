@@ -24,7 +24,7 @@ class BlockTransferIT {
 
     @Test
     void everyLearnerReceivesAFormatThatItSupports() throws Exception {
-        String masterPort = "observerMasterPort=" + Server.freePort();
+        String masterPort = "observerMasterPort=" + Ports.free();
         try (Ensemble ensemble = Ensemble.of(directory, OURS, OURS, OURS, OURS, APACHE)
                 .observer(4)
                 .observer(5)) {

@@ -45,21 +45,14 @@ final class Chart {
         try (var text = Files.newBufferedReader(output)) {
             return new Chart(StreamSupport.stream(yaml.loadAll(text).spliterator(), false)
                     .filter(Map.class::isInstance)
-                    .map(Chart::map)
+                    .map(Documents::map)
                     .toList());
         }
     }
 
     /** Returns Helm from the PATH, or skips the test. */
     private static Path helm() {
-        return program("helm").orElseThrow(() -> new TestAbortedException("helm is not installed"));
-    }
-
-    static Optional<Path> program(String name) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return Running.program("helm").orElseThrow(() -> new TestAbortedException("helm is not installed"));
     }
 
     List<Map<String, Object>> resources() {
@@ -70,42 +63,15 @@ final class Chart {
     Map<String, Object> resource(String kind, String nameEnd) {
         return resources.stream()
                 .filter(each -> each.get("kind").equals(kind)
-                        && text(each, "metadata", "name").endsWith(nameEnd))
+                        && Documents.text(each, "metadata", "name").endsWith(nameEnd))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no " + kind + " ..." + nameEnd));
     }
 
-    @SuppressWarnings("unchecked") // The keys of YAML's maps are text here.
-    static Map<String, Object> map(Object yaml) {
-        return (Map<String, Object>) yaml;
-    }
-
-    /** What is at a path of keys; a number stands for a place in a list. */
-    static Object at(Object yaml, Object... path) {
-        Object here = yaml;
-        for (Object step : path) {
-            here = step instanceof Integer place
-                    ? ((List<?>) here).get(place)
-                    : map(here).get(step);
-            if (here == null) {
-                throw new AssertionError("no " + step + " in " + yaml);
-            }
-        }
-        return here;
-    }
-
-    static String text(Object yaml, Object... path) {
-        return at(yaml, path).toString();
-    }
-
-    static List<Map<String, Object>> list(Object yaml, Object... path) {
-        return ((List<?>) at(yaml, path)).stream().map(Chart::map).toList();
-    }
-
     /** The variables of a container, by name. */
     static Map<String, String> environment(Object container) {
-        return list(container, "env").stream()
+        return Documents.list(container, "env").stream()
                 .filter(each -> each.containsKey("value"))
-                .collect(java.util.stream.Collectors.toMap(each -> text(each, "name"), each -> text(each, "value")));
+                .collect(java.util.stream.Collectors.toMap(each -> Documents.text(each, "name"), each -> Documents.text(each, "value")));
     }
 }

@@ -40,20 +40,20 @@ class ChartBackupIT {
                 "backup.rclone.secret=s,backup.rclone.destination=store:/backups"
             })
     void onlyAStoredBackupReplacesAnOlderOne(String destination) throws Exception {
-        assumeTrue(!destination.contains("rclone") || Chart.program("rclone").isPresent(), "rclone is not installed");
+        assumeTrue(!destination.contains("rclone") || Running.program("rclone").isPresent(), "rclone is not installed");
         Chart chart = Chart.render(directory, "--set", "replicas=1,backup.enabled=true,backup.keep=2," + destination);
         Files.writeString(
                 directory.resolve("backup.sh"),
-                Chart.text(chart.resource("ConfigMap", "-zk-backup"), "data", "backup.sh"));
+                Documents.text(chart.resource("ConfigMap", "-zk-backup"), "data", "backup.sh"));
         Path backups = Files.createDirectory(directory.resolve("backups"));
         Files.createFile(backups.resolve(EXPIRED));
         for (String name : KEPT) {
             Files.createFile(backups.resolve(name));
         }
         Pod.configure(directory, chart);
-        Object server = Chart.at(chart.resource("StatefulSet", "zookit"), "spec", "template", "spec", "containers", 0);
+        Object server = Documents.at(chart.resource("StatefulSet", "zookit"), "spec", "template", "spec", "containers", 0);
         try (Hosts hosts = Hosts.named(directory, List.of("zookit.prod.svc"));
-                Pod pod = new Pod(hosts, 0, directory, Chart.map(server))) {
+                Pod pod = new Pod(hosts, 0, directory, Documents.map(server))) {
             try (Running withoutBackup = run(hosts, chart, "containers")) {
                 assertNotEquals(0, withoutBackup.exitCode(), withoutBackup::text);
                 assertTrue(Files.exists(backups.resolve(EXPIRED)));
@@ -84,7 +84,7 @@ class ChartBackupIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAMissingBucketIsCreated(boolean exists) throws Exception {
-        assumeTrue(Chart.program("rclone").isPresent(), "rclone is not installed");
+        assumeTrue(Running.program("rclone").isPresent(), "rclone is not installed");
         Files.writeString(directory.resolve("backup.zkb"), "content");
         try (S3Bucket bucket = new S3Bucket(exists)) {
             Map<String, String> variables = Map.of(
@@ -115,13 +115,13 @@ class ChartBackupIT {
     }
 
     private Running run(Hosts hosts, Chart chart, String step) throws Exception {
-        Object container = Chart.at(
+        Object container = Documents.at(
                 chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec", step, 0);
         Map<String, String> variables = new HashMap<>(Chart.environment(container));
         variables.put("PATH", Distribution.built().directory().resolve("bin") + ":" + System.getenv("PATH"));
         variables.put("TMPDIR", directory.toString());
         variables.put("RCLONE_CONFIG_STORE_TYPE", "local\n");
-        List<String> command = ((List<?>) Chart.at(container, "command"))
+        List<String> command = ((List<?>) Documents.at(container, "command"))
                 .stream()
                         .map(word -> word.toString()
                                 .replace("/backups", directory + "/backups")

@@ -35,7 +35,7 @@ class ClassArchiveIT {
     void firstStartupCreatesTheClassArchive() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         Path archive = kit.directory().resolve("classes.jsa");
-        Server.writeConfiguration(directory, Server.freePort());
+        Server.writeConfiguration(directory, Ports.free());
 
         assertDone(kit, Map.of("ZOO_CLASS_ARCHIVE", "none"), "start");
         assertDone(kit, Map.of(), "stop");
@@ -76,7 +76,7 @@ class ClassArchiveIT {
                 List.of(
                         kit.directory().resolve("bin/zkCli.sh").toString(),
                         "-server",
-                        "127.0.0.1:" + Server.freePort(),
+                        "127.0.0.1:" + Ports.free(),
                         "history"))) {
             assertEquals(0, client.exitCode(), client::text);
         }
@@ -103,12 +103,12 @@ class ClassArchiveIT {
                 directory.resolve("zoo.cfg"),
                 List.of(
                         "dataDir=" + data,
-                        "clientPort=" + Server.freePort(),
+                        "clientPort=" + Ports.free(),
                         "admin.enableServer=false",
                         "standaloneEnabled=false",
                         "initLimit=10",
                         "syncLimit=5",
-                        "server.1=127.0.0.1:" + Server.freePort() + ":" + Server.freePort()));
+                        "server.1=127.0.0.1:" + Ports.free() + ":" + Ports.free()));
         try (Running member =
                 run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loadedByMember), "start-foreground")) {
             member.awaitLine("leader in epoch");

@@ -47,7 +47,7 @@ class ClusterScriptIT {
 
     @Test
     void threeServersOnOneMachineByOneCommandSurviveTheLossOfOne() throws Exception {
-        int port = freePorts(4 * SERVERS + 1);
+        int port = Ports.freeSequence(4 * SERVERS + 1);
         String started = run(
                 0,
                 "start",
@@ -139,30 +139,5 @@ class ClusterScriptIT {
             }
             return script.text();
         }
-    }
-
-    /** Returns the first of {@code count} consecutive ports on which no process listens. */
-    private static int freePorts(int count) {
-        for (int attempt = 0; attempt < 1000; attempt++) {
-            int first =
-                    ThreadLocalRandom.current().nextInt(Server.PORT_MIN, Server.PORT_MIN + Server.PORT_COUNT - count);
-            if (areFree(first, count)) {
-                return first;
-            }
-        }
-        throw new IllegalStateException("no free ports in the range that starts at " + Server.PORT_MIN);
-    }
-
-    private static boolean areFree(int first, int count) {
-        for (int port = first; port < first + count; port++) {
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                if (!socket.isBound()) {
-                    return false;
-                }
-            } catch (IOException taken) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -179,7 +179,7 @@ class CollectorOptionsIT {
         environment.put("JVMFLAGS", "-XX:+PrintCommandLineFlags -version");
         environment.put("ZOO_LOG_DIR", directory.resolve("logs").toString());
         String configuration =
-                Server.writeConfiguration(directory, Server.freePort()).toString();
+                Server.writeConfiguration(directory, Ports.free()).toString();
         List<String> command = List.of(Distribution.built().script().toString(), "start-foreground", configuration);
         return printedFlags(environment, command);
     }

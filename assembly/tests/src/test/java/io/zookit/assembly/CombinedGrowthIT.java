@@ -145,7 +145,7 @@ class CombinedGrowthIT {
                 .with("consensus.zab.heartbeatTimeout=0")
                 .started("-Xmx256m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
         for (Member member : ensemble.members()) {
-            adminPorts.put(member, Server.freePort());
+            adminPorts.put(member, Ports.free());
             ensemble.start(member.id(), "admin.enableServer=true", "admin.serverPort=" + adminPorts.get(member));
         }
         ensemble.awaitAll();

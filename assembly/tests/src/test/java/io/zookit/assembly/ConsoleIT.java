@@ -51,7 +51,7 @@ class ConsoleIT {
         assumeTrue(
                 program.isPresent(),
                 "THE CONSOLE IS NOT TESTED IN A BROWSER: there is no chromium on the path; Debian's package chromium brings it");
-        int port = Server.freePort();
+        int port = Ports.free();
         server = Server.start(
                 Distribution.built(),
                 directory.resolve("server"),

@@ -20,7 +20,7 @@ class ConsoleOutageIT {
     void theOverviewIsRightInEachStageOfAnOutage(@TempDir Path directory) throws Exception {
         Optional<Path> program = Chromium.installed();
         assumeTrue(program.isPresent(), "chromium is not installed");
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3);
                 Chromium browser = Chromium.start(program.get(), Files.createDirectory(directory.resolve("browser")))) {
             ensemble.start(1, "admin.enableServer=true", "admin.serverPort=" + port);

@@ -91,7 +91,7 @@ class DashboardIT {
         Map<Integer, Integer> ports = new TreeMap<>();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             for (Member member : ensemble.members()) {
-                ports.put(member.id(), Server.freePort());
+                ports.put(member.id(), Ports.free());
                 ensemble.start(member.id(), MonitoringIT.metricsOn(ports.get(member.id())));
             }
             ensemble.awaitAll();

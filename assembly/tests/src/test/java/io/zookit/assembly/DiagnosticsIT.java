@@ -168,7 +168,7 @@ class DiagnosticsIT {
         // A server's own files serve only its own ensemble.
         String undelete = operator + "--config $CONFIG_DIR undelete --list --server ";
         run(undelete + "$SERVERS").expect(0, "Reading the history in ");
-        ensemble.shell(undelete + "127.0.0.1:" + Server.freePort()).expect(3, "add --data");
+        ensemble.shell(undelete + "127.0.0.1:" + Ports.free()).expect(3, "add --data");
         ensemble.shell(operator + "purge --server $SERVERS").expect(3, "bypasses all ACLs");
     }
 

@@ -46,7 +46,7 @@ class EnsembleStartIT {
     @Test
     void unresolvableHostIsReportedAndOtherMembersContinue() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)
-                .with("server.3=no-such-host.invalid:" + Server.freePort() + ":" + Server.freePort())
+                .with("server.3=no-such-host.invalid:" + Ports.free() + ":" + Ports.free())
                 .startAll()) {
             ensemble.member(1).process().awaitLine("Cannot resolve the host name of server 3: no-such-host\\.invalid");
         }
@@ -55,7 +55,7 @@ class EnsembleStartIT {
     @Test
     void membershipMismatchIsLoggedOnBothSides() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
-            String stranger = "127.0.0.1:" + Server.freePort() + ":" + Server.freePort();
+            String stranger = "127.0.0.1:" + Ports.free() + ":" + Ports.free();
             ensemble.start(1, "server.4=" + stranger);
             ensemble.start(2);
             ensemble.member(1)

@@ -77,7 +77,7 @@ class ExamplePluginsIT {
                 "preAllocSize=64",
                 "storage.encrypted.keyFile=" + directory.resolve("keys"));
         Path project = directory.resolve("project");
-        Server.writeConfiguration(project.resolve("conf"), Server.freePort(), with("encrypted+mapdb"));
+        Server.writeConfiguration(project.resolve("conf"), Ports.free(), with("encrypted+mapdb"));
         Files.writeString(
                 project.resolve("pom.xml"),
                 String.join("\n", Page.of("docs/extend/custom-distributions.md").shown("pom.xml"))
@@ -308,7 +308,7 @@ class ExamplePluginsIT {
                 Client client = Client.connect(server)) {
             client.zk().create("/earlier", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        Server.writeConfiguration(home, Server.freePort(), with("encrypted+mapdb"));
+        Server.writeConfiguration(home, Ports.free(), with("encrypted+mapdb"));
         tool("convert", "mapdb:" + home.resolve("data"), config).expect(0, "without the codec encrypted remains in");
         tool("check-config", config).expect(0, "remains in " + home.resolve("data/mapdb-1"));
         assertRefused(home, "mapdb", "plugin.storage=encrypted+mapdb");

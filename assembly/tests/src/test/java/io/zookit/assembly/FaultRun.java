@@ -92,7 +92,7 @@ final class FaultRun implements AutoCloseable {
             disks = Optional.of(SlowDisk.install(directory, ensemble.members()));
         }
         if (schedule.has(Option.OBSERVER_MASTERS)) {
-            ensemble.atSeparateAddresses().with("observerMasterPort=" + Server.freePort());
+            ensemble.atSeparateAddresses().with("observerMasterPort=" + Ports.free());
         }
         if (schedule.has(Option.PRODUCTION)) {
             ensemble.useProduction(new ProductionSecurity(

@@ -196,7 +196,7 @@ class FullHeapIT {
 
     @Test
     void aListingThatDoesNotFitIsRefusedForClientsAndInTheConsole() throws Exception {
-        int adminPort = Server.freePort();
+        int adminPort = Ports.free();
         try (Server server = Server.start(
                         Distribution.built(),
                         directory,

@@ -45,7 +45,7 @@ class GatewayFaultsIT {
     @Test
     void applicationsNoticeNoFaultOfOneMember() throws Exception {
         Keys keys = new Keys(directory.resolve("keys"));
-        int securePort = Server.freePort();
+        int securePort = Ports.free();
         List<String> lines = new ArrayList<>(List.of(Keys.linesFor(keys.secret("gateway", keys.issue("gateway")))));
         lines.add("secureClientPort=" + securePort);
         try (Logins logins = new Logins();

@@ -62,7 +62,7 @@ class GatewayIT {
                 "zookeeper.client.secure=true",
                 "zookeeper." + own[0],
                 "zookeeper." + own[1]);
-        int securePort = Server.freePort();
+        int securePort = Ports.free();
         List<String> bothSides = Stream.concat(
                         toMembers.stream(), Stream.of(own[0], own[1], "secureClientPort=" + securePort))
                 .toList();
@@ -170,7 +170,7 @@ class GatewayIT {
     void rejectsAnInvalidConfiguration(String line, String message) throws Exception {
         Path file = Files.writeString(directory.resolve("gateway.cfg"), line);
         try (Running run = GatewayProcess.launch(
-                directory, List.of("--servers=127.0.0.1:" + Server.freePort(), "--config=" + file))) {
+                directory, List.of("--servers=127.0.0.1:" + Ports.free(), "--config=" + file))) {
             assertEquals(2, run.exitCode(), run::text);
             assertTrue(run.text().contains(message), run::text);
         }

@@ -1,6 +1,6 @@
 package io.zookit.assembly;
 
-import static io.zookit.assembly.SaslClientsIT.REALM;
+import static io.zookit.assembly.Kerberos.REALM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -35,7 +35,7 @@ class GatewayNamesIT {
         Keys keys = new Keys(directory.resolve("keys"));
         String[] stores = Keys.linesFor(keys.secret("server", keys.issueForHost(NAME)));
         List<String> tls = List.of("zookeeper.client.secure=true", "zookeeper." + stores[1]);
-        int port = Server.freePort();
+        int port = Ports.free();
         Map<String, String> environment = Map.of("GATEWAY_JVMFLAGS", "-Djdk.net.hosts.file=" + resolveTo());
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
                         .with(stores[0], stores[1], "ssl.clientAuth=none", "secureClientPort=" + port);

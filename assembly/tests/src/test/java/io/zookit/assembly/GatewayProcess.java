@@ -14,8 +14,8 @@ import java.util.Map;
 final class GatewayProcess implements AutoCloseable {
     static final String PROPERTY = "zookit.viaGateway";
 
-    private final int port = Server.freePort();
-    private final int metricsPort = Server.freePort();
+    private final int port = Ports.free();
+    private final int metricsPort = Ports.free();
     private final Running running;
 
     /** Starts a gateway with the lines of a configuration file and further options, and waits until it listens. */

@@ -32,14 +32,14 @@ class GatewayUnitIT {
         return GatewayProcess.launch(
                 directory,
                 Map.of("NOTIFY_SOCKET", "notify.sock", "PATH", directory + ":" + System.getenv("PATH")),
-                List.of("--servers=127.0.0.1:" + Server.freePort(), "--port=" + port));
+                List.of("--servers=127.0.0.1:" + Ports.free(), "--port=" + port));
     }
 
     @Test
     void notifiesOnceThePortIsOpen() throws Exception {
         assertTrue(Files.readAllLines(Distribution.built().directory().resolve("deploy/zookit-gateway.service"))
                 .containsAll(List.of("Type=notify", "NotifyAccess=all")));
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Running gateway = launch(port)) {
             gateway.awaitLine("sent --ready to notify.sock");
             gateway.awaitLine("Cannot notify systemd of the startup: systemd-notify exited with 3");
@@ -49,7 +49,7 @@ class GatewayUnitIT {
 
     @Test
     void doesNotNotifyIfThePortIsTaken() throws Exception {
-        try (ServerSocket taken = new ServerSocket(Server.freePort(), 1, InetAddress.getLoopbackAddress());
+        try (ServerSocket taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress());
                 Running gateway = launch(taken.getLocalPort())) {
             assertEquals(1, gateway.exitCode(), gateway::text);
             assertFalse(gateway.text().contains("notifying"), gateway::text);

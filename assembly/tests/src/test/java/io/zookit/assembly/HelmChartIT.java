@@ -31,11 +31,11 @@ class HelmChartIT {
     Path directory = Path.of("");
 
     private static Map<String, Object> pod(Chart chart) {
-        return Chart.map(Chart.at(chart.resource("StatefulSet", "zookit"), "spec", "template", "spec"));
+        return Documents.map(Documents.at(chart.resource("StatefulSet", "zookit"), "spec", "template", "spec"));
     }
 
     private static Map<String, Object> container(Chart chart) {
-        return Chart.list(pod(chart), "containers").get(0);
+        return Documents.list(pod(chart), "containers").get(0);
     }
 
     @Test
@@ -58,10 +58,10 @@ class HelmChartIT {
         Chart chart = Chart.render(directory, "--values", values.toString());
 
         Properties lines = new Properties();
-        lines.load(new StringReader(Chart.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")));
+        lines.load(new StringReader(Documents.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")));
         Map<String, String> variables = Chart.environment(container(chart));
-        Map<String, Object> annotations = Chart.map(
-                Chart.at(chart.resource("StatefulSet", "zookit"), "spec", "template", "metadata", "annotations"));
+        Map<String, Object> annotations = Documents.map(
+                Documents.at(chart.resource("StatefulSet", "zookit"), "spec", "template", "metadata", "annotations"));
         all.forEach((key, value) -> {
             assertEquals(value.toString(), lines.getProperty(key), key);
             assertEquals(value.toString(), variables.get(key), key);
@@ -113,12 +113,12 @@ class HelmChartIT {
                 "--set",
                 "session.secret=shared,session.key=bytes,config.gateway\\.trusted\\.1=x509:CN=gateway");
         Properties lines = new Properties();
-        lines.load(new StringReader(Chart.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")));
+        lines.load(new StringReader(Documents.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")));
         assertEquals("x509:CN=gateway", lines.getProperty("gateway.trusted.1"));
         assertEquals("/session/bytes", lines.getProperty("session.secretFile"));
-        assertTrue(Chart.list(container(chart), "volumeMounts")
+        assertTrue(Documents.list(container(chart), "volumeMounts")
                 .contains(Map.of("name", "session", "mountPath", "/session")));
-        assertTrue(Chart.list(pod(chart), "volumes")
+        assertTrue(Documents.list(pod(chart), "volumes")
                 .contains(Map.of("name", "session", "secret", Map.of("secretName", "shared", "defaultMode", 0440))));
     }
 
@@ -135,34 +135,34 @@ class HelmChartIT {
                 """);
         Chart chart = Chart.render(directory, "--values", values.toString());
         Map<String, Object> keys = Map.of("name", "keys", "secret", Map.of("secretName", "keys", "defaultMode", 0440));
-        assertTrue(Chart.list(pod(chart), "volumes").contains(keys));
-        assertTrue(Chart.list(container(chart), "volumeMounts").contains(Map.of("name", "keys", "mountPath", "/keys")));
+        assertTrue(Documents.list(pod(chart), "volumes").contains(keys));
+        assertTrue(Documents.list(container(chart), "volumeMounts").contains(Map.of("name", "keys", "mountPath", "/keys")));
 
         Object job =
-                Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec");
+                Documents.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec", "template", "spec");
         assertEquals(
                 List.of("scripts", "tmp", "backups", "ca"),
-                Chart.list(job, "volumes").stream()
+                Documents.list(job, "volumes").stream()
                         .map(volume -> volume.get("name"))
                         .toList());
         for (String step : List.of("initContainers", "containers")) {
-            assertTrue(Chart.list(job, step, 0, "volumeMounts").contains(Map.of("name", "ca", "mountPath", "/ca")));
+            assertTrue(Documents.list(job, step, 0, "volumeMounts").contains(Map.of("name", "ca", "mountPath", "/ca")));
         }
     }
 
     @Test
     void namesThatLookLikeOtherYamlTypesStayText() throws Exception {
         Chart chart = Chart.render(directory, "--namespace", "2026", "--set-string", "fullnameOverride=true");
-        Object account = Chart.at(chart.resource("RoleBinding", "true"), "subjects", 0);
-        assertEquals("2026", Chart.at(account, "namespace"));
-        assertEquals("true", Chart.at(account, "name"));
+        Object account = Documents.at(chart.resource("RoleBinding", "true"), "subjects", 0);
+        assertEquals("2026", Documents.at(account, "namespace"));
+        assertEquals("true", Documents.at(account, "name"));
     }
 
     @Test
     void theMemberDownAlertMatchesTheServiceMonitorUnderAnyName() throws Exception {
         Chart chart = Chart.render(directory, "--set", "metrics.serviceMonitor=true,fullnameOverride=orders");
-        String label = Chart.text(chart.resource("ServiceMonitor", "orders"), "spec", "targetLabels", 0);
-        String value = Chart.text(chart.resource("Service", "-headless"), "metadata", "labels", label);
+        String label = Documents.text(chart.resource("ServiceMonitor", "orders"), "spec", "targetLabels", 0);
+        String value = Documents.text(chart.resource("Service", "-headless"), "metadata", "labels", label);
         String selector = "up{" + label.replaceAll("\\W", "_") + "=\"" + value + "\"} == 0";
         assertTrue(
                 Files.readString(Chart.FOLDER.resolveSibling("monitoring/alerts.yml"))
@@ -182,7 +182,7 @@ class HelmChartIT {
                                 Map.of("ZOO_LOG_DIR", "/data/logs"))));
         Chart chart = Chart.render(
                 directory, "--values", values.toString(), "--set", "tls.clients.secret=a,tls.servers.secret=b");
-        List<String> lines = Chart.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")
+        List<String> lines = Documents.text(chart.resource("ConfigMap", "zookit"), "data", "zoo.cfg")
                 .lines()
                 .toList();
         assertTrue(
@@ -211,23 +211,23 @@ class HelmChartIT {
         }
         Chart chart = Chart.render(directory, options.toArray(String[]::new));
         Map<String, Object> set = chart.resource("StatefulSet", "zookit");
-        Map<String, Object> labels = Chart.map(Chart.at(set, "spec", "template", "metadata", "labels"));
+        Map<String, Object> labels = Documents.map(Documents.at(set, "spec", "template", "metadata", "labels"));
         assertTrue(labels.entrySet()
-                .containsAll(Chart.map(Chart.at(set, "spec", "selector", "matchLabels"))
+                .containsAll(Documents.map(Documents.at(set, "spec", "selector", "matchLabels"))
                         .entrySet()));
         for (Map<String, Object> service : chart.resources().stream()
                 .filter(each -> each.get("kind").equals("Service"))
                 .toList()) {
             assertTrue(labels.entrySet()
                     .containsAll(
-                            Chart.map(Chart.at(service, "spec", "selector")).entrySet()));
+                            Documents.map(Documents.at(service, "spec", "selector")).entrySet()));
         }
         Set<String> volumes = new HashSet<>();
-        Chart.list(pod(chart), "volumes").forEach(each -> volumes.add(Chart.text(each, "name")));
-        Chart.list(set, "spec", "volumeClaimTemplates")
-                .forEach(each -> volumes.add(Chart.text(each, "metadata", "name")));
+        Documents.list(pod(chart), "volumes").forEach(each -> volumes.add(Documents.text(each, "name")));
+        Documents.list(set, "spec", "volumeClaimTemplates")
+                .forEach(each -> volumes.add(Documents.text(each, "metadata", "name")));
         Set<String> mounted = new HashSet<>();
-        Chart.list(container(chart), "volumeMounts").forEach(each -> mounted.add(Chart.text(each, "name")));
+        Documents.list(container(chart), "volumeMounts").forEach(each -> mounted.add(Documents.text(each, "name")));
         assertEquals(volumes, mounted);
         // The image has other folders for them, which go with the pod.
         for (String folder : List.of("ZOO_DATA_DIR", "ZOO_DATA_LOG_DIR")) {
@@ -235,13 +235,13 @@ class HelmChartIT {
             assertTrue(value.matches("/data(/.*)?"), folder + "=" + value);
         }
         assertEquals(
-                Chart.text(set, "spec", "serviceName"),
-                Chart.text(
+                Documents.text(set, "spec", "serviceName"),
+                Documents.text(
                         chart.resource("Service", values.contains("altinity") ? "zookeepers" : "-headless"),
                         "metadata",
                         "name"));
         assertEquals(
-                Chart.text(set, "spec", "serviceName") + ".prod.svc",
+                Documents.text(set, "spec", "serviceName") + ".prod.svc",
                 Chart.environment(container(chart)).get("ZOO_MEMBER_DOMAIN"));
     }
 
@@ -253,16 +253,16 @@ class HelmChartIT {
                 "backup.enabled=true,backup.existingClaim=b,nodeSelector.pool=zk,priorityClassName=high",
                 "--set",
                 "tolerations[0].key=zk,affinity.nodeAffinity.a=b,affinity.podAntiAffinity.c=d");
-        assertEquals("pre-upgrade", Chart.at(chartJob(chart), "metadata", "annotations", "helm.sh/hook"));
+        assertEquals("pre-upgrade", Documents.at(chartJob(chart), "metadata", "annotations", "helm.sh/hook"));
         for (Object job :
-                List.of(chartJob(chart), Chart.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate"))) {
-            Object pod = Chart.at(job, "spec", "template", "spec");
+                List.of(chartJob(chart), Documents.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate"))) {
+            Object pod = Documents.at(job, "spec", "template", "spec");
             for (String key : List.of("nodeSelector", "tolerations", "priorityClassName", "securityContext")) {
-                assertEquals(pod(chart).get(key), Chart.at(pod, key));
+                assertEquals(pod(chart).get(key), Documents.at(pod, key));
             }
             assertEquals(
-                    Set.of("nodeAffinity"), Chart.map(Chart.at(pod, "affinity")).keySet());
-            assertEquals(container(chart).get("resources"), Chart.at(pod, "containers", 0, "resources"));
+                    Set.of("nodeAffinity"), Documents.map(Documents.at(pod, "affinity")).keySet());
+            assertEquals(container(chart).get("resources"), Documents.at(pod, "containers", 0, "resources"));
         }
     }
 
@@ -441,7 +441,7 @@ class HelmChartIT {
 
     /** What the job says that an upgrade waits for, with the configuration of before. */
     private String check(Hosts hosts, Chart next) throws Exception {
-        Map<String, Object> job = Chart.list(chartJob(next), "spec", "template", "spec", "containers")
+        Map<String, Object> job = Documents.list(chartJob(next), "spec", "template", "spec", "containers")
                 .get(0);
         try (Running check = new Pod(hosts, 0, directory, job).command()) {
             assertEquals(0, check.exitCode(), check.text());

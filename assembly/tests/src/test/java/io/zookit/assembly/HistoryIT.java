@@ -307,7 +307,7 @@ class HistoryIT {
 
     @Test
     void theAdminPortServesHistoryToAdministratorsOnly() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Server server =
                         Server.start(DISTRIBUTION, directory, "extendedTypesEnabled=true", "admin.serverPort=" + port);
                 Client client = Client.connect(server)) {
@@ -357,7 +357,7 @@ class HistoryIT {
             ensemble.start(1);
             ensemble.start(2);
             ensemble.awaitAll();
-            int port = Server.freePort();
+            int port = Ports.free();
             ensemble.start(3, "admin.enableServer=true", "admin.serverPort=" + port);
             ensemble.awaitAll();
             Member member = ensemble.member(3);

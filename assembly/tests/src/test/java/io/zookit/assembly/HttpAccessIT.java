@@ -80,8 +80,8 @@ class HttpAccessIT {
     @TempDir
     Path directory = Path.of("");
 
-    private final int admin = Server.freePort();
-    private final int metrics = Server.freePort();
+    private final int admin = Ports.free();
+    private final int metrics = Ports.free();
 
     private static void classify(Access access, String prefix, String names) {
         for (String name : names.split(" ")) {

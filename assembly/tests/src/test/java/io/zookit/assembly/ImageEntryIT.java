@@ -66,7 +66,7 @@ class ImageEntryIT {
 
     @Test
     void theVariablesOfTheOfficialImageBecomeAServer() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         Map<String, String> variables = official(port);
         variables.put("ZOO_TICK_TIME", "1500");
         variables.put("ZOO_4LW_COMMANDS_WHITELIST", "srvr, conf");
@@ -87,7 +87,7 @@ class ImageEntryIT {
 
     @Test
     void theLogOfAnotherStorageStaysInTheDataDirectory() throws Exception {
-        Map<String, String> variables = official(Server.freePort());
+        Map<String, String> variables = official(Ports.free());
         Files.createDirectory(directory.resolve("data/encrypted+files"));
         Files.writeString(
                 directory.resolve("data/storage-owner"),
@@ -101,8 +101,8 @@ class ImageEntryIT {
 
     @Test
     void existingConfigurationOverridesEnvironmentVariables() throws Exception {
-        int port = Server.freePort();
-        Map<String, String> variables = official(Server.freePort());
+        int port = Ports.free();
+        Map<String, String> variables = official(Ports.free());
         Path own = Server.writeConfiguration(directory.resolve("conf"), port);
         String before = Files.readString(own);
         try (Running server = enter("docker-entrypoint.sh", variables, "start-foreground")) {
@@ -122,8 +122,8 @@ class ImageEntryIT {
         // A copy that an administrator has made is no other storage.
         Path data = directory.resolve("own/data");
         Distribution.copy(data.resolve("version-2"), data.resolve("version-2.bak"));
-        int port = Server.freePort();
-        Map<String, String> variables = official(Server.freePort());
+        int port = Ports.free();
+        Map<String, String> variables = official(Ports.free());
         variables.put("ZOO_DATA_DIR", directory.resolve("no folder/yet").toString());
         Files.write(
                 directory.resolve("conf/zoo.cfg"),
@@ -142,7 +142,7 @@ class ImageEntryIT {
 
     @Test
     void missingConfigurationDirectoryFallsBackToAnotherLocation() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         Map<String, String> variables = official(port);
         variables.put("ZOO_CONF_DIR", directory.resolve("none").toString());
         try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
@@ -158,7 +158,7 @@ class ImageEntryIT {
                 Client client = Client.connect(before)) {
             client.zk().create("/before", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Running server = enter("docker-entrypoint.sh", official(port), "zkServer.sh", "start-foreground")) {
             server.awaitLine(Server.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
@@ -170,7 +170,7 @@ class ImageEntryIT {
     /** Data that Apache's server has written stays in its format, so that it can go on with the folder. */
     @Test
     void theDataFolderOfBitnamisImageIsServedInPlace() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         Path data = directory.resolve("volume/zookeeper/data");
         try (ApacheServer apache = ApacheServer.start(directory.resolve("volume/zookeeper"));
                 Client client = Client.connect(apache.connectString())) {
@@ -203,7 +203,7 @@ class ImageEntryIT {
 
     @Test
     void theUsersOfBitnamisImageLogIn() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         Map<String, String> variables = bitnami(port);
         variables.put("ZOO_ENABLE_AUTH", "yes");
         variables.put("ZOO_SERVER_USERS", "alice,bob");
@@ -239,14 +239,14 @@ class ImageEntryIT {
     @Test
     void passwordsArriveUnchangedInAFileThatOnlyItsOwnerCanRead() throws Exception {
         String password = " a\\tb\\\\c&\"$d\nsnapCount=2\\";
-        Map<String, String> variables = bitnami(Server.freePort());
+        Map<String, String> variables = bitnami(Ports.free());
         variables.put("ZOO_TLS_CLIENT_ENABLE", "yes");
         variables.put("ZOO_TLS_CLIENT_KEYSTORE_PASSWORD", password);
         variables.put("ZOO_CFG_ssl_trustStore_password", password);
         // An invalid value ends the server right after the file is written.
         variables.put("ZOO_TICK_TIME", "invalid");
         try (Running bitnami = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN);
-                Running official = enter("docker-entrypoint.sh", official(Server.freePort()), "version")) {
+                Running official = enter("docker-entrypoint.sh", official(Ports.free()), "version")) {
             assertTrue(bitnami.exitCode() != 0, bitnami::text);
             assertEquals(0, official.exitCode(), official::text);
         }
@@ -271,9 +271,9 @@ class ImageEntryIT {
 
     @Test
     void theServersOfBitnamisImageKeepTheirNumbers() throws Exception {
-        int election = Server.freePort();
-        int quorum = Server.freePort();
-        Map<String, String> variables = bitnami(Server.freePort());
+        int election = Ports.free();
+        int quorum = Ports.free();
+        Map<String, String> variables = bitnami(Ports.free());
         String ports = ":" + quorum + ":" + election;
         variables.remove("ZOO_CFG_clientPortAddress");
         variables.put("ZOO_SERVER_ID", "5");

@@ -166,8 +166,8 @@ class JmxIT {
 
     @Test
     void thePortOfTheScriptLeadsToTheBeans() throws Exception {
-        int port = Server.freePort();
-        Server.writeConfiguration(directory, Server.freePort());
+        int port = Ports.free();
+        Server.writeConfiguration(directory, Ports.free());
         Map<String, String> environment = Map.of(
                 "JMXDISABLE",
                 "false",

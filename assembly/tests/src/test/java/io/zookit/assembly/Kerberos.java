@@ -26,13 +26,15 @@ import org.apache.kerby.kerberos.kerb.type.ticket.Ticket;
 
 /** A Kerberos server for one realm on this machine: principals, key tables, and tickets that a server has to refuse. */
 final class Kerberos implements AutoCloseable {
+    static final String REALM = "EXAMPLE.ORG";
+
     private static final String PASSWORD = "password of a test";
     private static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
     private static final int FLAGS = 32;
 
     private final String realm;
     private final Path directory;
-    private final int port = Server.freePort();
+    private final int port = Ports.free();
     private final SimpleKdcServer server;
 
     Kerberos(String realm, Path directory) throws Exception {

@@ -82,7 +82,7 @@ class LoggingIT {
         Files.writeString(
                 directory.resolve("logback.xml"), configuration("INFO", "<encoder class=\"" + OWN_ENCODER + "\"/>"));
         try (Running server =
-                start(DISTRIBUTION, Server.freePort(), Map.of("CLASSPATH", jar.toString()), "start-foreground")) {
+                start(DISTRIBUTION, Ports.free(), Map.of("CLASSPATH", jar.toString()), "start-foreground")) {
             server.awaitLine("^\\[\\[.*ready: .*]]$");
         }
         Distribution copy = DISTRIBUTION.copyTo(directory.resolve("kit"));
@@ -93,7 +93,7 @@ class LoggingIT {
                 .findFirst()
                 .orElseThrow();
         Files.copy(compression, copy.lib().resolve("compression.jar"));
-        try (Running server = start(copy, Server.freePort(), Map.of(), "start-foreground")) {
+        try (Running server = start(copy, Ports.free(), Map.of(), "start-foreground")) {
             server.awaitLine("^\\[\\[.*ready: .*]]$");
         }
     }
@@ -112,7 +112,7 @@ class LoggingIT {
     }
 
     private void assertSilent(Map<String, String> environment) throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Running server = start(DISTRIBUTION, port, environment, "start-foreground")) {
             Waiting.until(() -> answers(port), server::text);
             assertFalse(server.text().contains("ready"), server.text());
@@ -130,14 +130,14 @@ class LoggingIT {
     @Test
     void ignoredLoggingConfigurationIsReportedInOneLine() throws Exception {
         Path log4j = Files.writeString(directory.resolve("log4j.properties"), "zookeeper.root.logger=INFO\n");
-        try (Running printed = start(DISTRIBUTION, Server.freePort(), Map.of(), "print-cmd")) {
+        try (Running printed = start(DISTRIBUTION, Ports.free(), Map.of(), "print-cmd")) {
             assertEquals(0, printed.exitCode());
             assertTrue(printed.text().contains(log4j + " has no effect"), printed.text());
         }
         Path logback = Files.writeString(
                 directory.resolve("logback.xml"),
                 "<configuration>\n<logger name=\"org.apache.zookeeper.server\" level=\"DEBUG\"/>\n</configuration>\n");
-        try (Running printed = start(DISTRIBUTION, Server.freePort(), Map.of(), "print-cmd")) {
+        try (Running printed = start(DISTRIBUTION, Ports.free(), Map.of(), "print-cmd")) {
             assertEquals(0, printed.exitCode());
             assertTrue(printed.text().contains(logback + ":2 has no effect"), printed.text());
             assertFalse(printed.text().contains("log4j.properties"), printed.text());
@@ -145,7 +145,7 @@ class LoggingIT {
     }
 
     private Running startFromClassPath(String more) {
-        Path file = Server.writeConfiguration(directory, Server.freePort());
+        Path file = Server.writeConfiguration(directory, Ports.free());
         return Running.start(
                 directory,
                 Map.of(),
@@ -175,7 +175,7 @@ class LoggingIT {
         try (Running server = startFromClassPath(jars)) {
             server.awaitLine("^\\[\\[.*ready: .*]]$");
         }
-        try (Running server = start(DISTRIBUTION, Server.freePort(), Map.of("CLASSPATH", jars), "start-foreground")) {
+        try (Running server = start(DISTRIBUTION, Ports.free(), Map.of("CLASSPATH", jars), "start-foreground")) {
             server.awaitLine("^\\[\\[.*ready: .*]]$");
             Files.move(
                     Files.writeString(directory.resolve("next.xml"), text.formatted("no.Such")),
@@ -194,7 +194,7 @@ class LoggingIT {
             })
     void brokenConfigurationFallsBackToTheConsole(String content) throws Exception {
         Files.writeString(directory.resolve("logback.xml"), "<configuration>" + content + "</configuration>");
-        try (Running server = start(DISTRIBUTION, Server.freePort(), Map.of(), "start-foreground")) {
+        try (Running server = start(DISTRIBUTION, Ports.free(), Map.of(), "start-foreground")) {
             server.awaitLine(" INFO .* ready: ");
             assertTrue(server.text().contains("Logging to the console instead"), server::text);
         }

@@ -36,7 +36,7 @@ final class Logins extends Configuration implements AutoCloseable {
         sections.put(section, login);
         ZKClientConfig settings = new ZKClientConfig();
         settings.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, section);
-        settings.setProperty("zookeeper.server.principal", "zookeeper/localhost@" + SaslClientsIT.REALM);
+        settings.setProperty("zookeeper.server.principal", "zookeeper/localhost@" + Kerberos.REALM);
         // Without this Apache's client has no DIGEST-MD5.
         settings.setProperty("zookeeper.fips-mode", "false");
         return settings;

@@ -24,22 +24,22 @@ class ManifestsTest {
         String text = Files.readString(Path.of("../../deploy").resolve(name));
         Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
         Map<String, Object> set = StreamSupport.stream(yaml.loadAll(text).spliterator(), false)
-                .map(Chart::map)
+                .map(Documents::map)
                 .filter(each -> each.get("kind").equals("StatefulSet"))
                 .findFirst()
                 .orElseThrow();
         Map<String, Object> container =
-                Chart.list(set, "spec", "template", "spec", "containers").get(0);
+                Documents.list(set, "spec", "template", "spec", "containers").get(0);
         for (String probe : List.of("livenessProbe", "startupProbe")) {
-            assertEquals("/livez", Chart.text(container, probe, "httpGet", "path"));
-            String port = Chart.text(container, probe, "httpGet", "port");
-            String number = Chart.list(container, "ports").stream()
-                    .filter(each -> Chart.text(each, "name").equals(port))
-                    .map(each -> Chart.text(each, "containerPort"))
+            assertEquals("/livez", Documents.text(container, probe, "httpGet", "path"));
+            String port = Documents.text(container, probe, "httpGet", "port");
+            String number = Documents.list(container, "ports").stream()
+                    .filter(each -> Documents.text(each, "name").equals(port))
+                    .map(each -> Documents.text(each, "containerPort"))
                     .findFirst()
                     .orElseThrow();
             assertTrue(text.contains("metricsProvider.httpPort=" + number + "\n"), "the port that the server opens");
         }
-        assertEquals("/readyz", Chart.text(container, "readinessProbe", "httpGet", "path"));
+        assertEquals("/readyz", Documents.text(container, "readinessProbe", "httpGet", "path"));
     }
 }

@@ -27,9 +27,9 @@ final class Member implements AutoCloseable {
 
     private final int id;
     private final Path directory;
-    private final int clientPort = Server.freePort();
-    private final int quorumPort = Server.freePort();
-    private final int electionPort = Server.freePort();
+    private final int clientPort = Ports.free();
+    private final int quorumPort = Ports.free();
+    private final int electionPort = Ports.free();
     private volatile Kind kind;
     private List<String> options = List.of();
     private Distribution distribution;

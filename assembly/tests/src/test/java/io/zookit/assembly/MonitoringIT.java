@@ -36,7 +36,7 @@ class MonitoringIT {
 
     @Test
     void aScrapeHasTheNumbersOfMntrUnderTheSameNames() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Server server = Server.start(Distribution.built(), directory, metricsOn(port));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -62,7 +62,7 @@ class MonitoringIT {
 
     @Test
     void quotasAreExportedWithTheirNamespaceAsALabel() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Server server = Server.start(Distribution.built(), directory, metricsOn(port));
                 Client client = Client.connect(server)) {
             byte[] numbers = "count=5,bytes=100".getBytes(StandardCharsets.UTF_8);
@@ -99,7 +99,7 @@ class MonitoringIT {
 
     @Test
     void readinessRequiresALeaderAndLivenessDoesNot() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             ensemble.start(1, metricsOn(port));
             awaitReadiness(ensemble, port, 503, "\"reason\" : \"there is no leader\"");

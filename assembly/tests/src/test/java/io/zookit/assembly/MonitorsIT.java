@@ -36,7 +36,7 @@ class MonitorsIT {
     static void start() throws Exception {
         ensemble = Ensemble.ofOurs(directory, 3);
         for (Member member : ensemble.members()) {
-            int port = Server.freePort();
+            int port = Ports.free();
             ADMIN_PORTS.put(member.id(), port);
             ensemble.start(member.id(), "admin.enableServer=true", "admin.serverPort=" + port);
         }

@@ -97,7 +97,7 @@ class MovingClientIT {
                 .with("session.secretFile=" + secret, "secureClientPortAddress=127.0.0.1")) {
             StringJoiner servers = new StringJoiner(",");
             for (Member member : ensemble.members()) {
-                int port = Server.freePort();
+                int port = Ports.free();
                 servers.add("127.0.0.1:" + port);
                 ensemble.start(member.id(), "secureClientPort=" + port);
             }

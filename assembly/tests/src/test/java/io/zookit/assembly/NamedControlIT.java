@@ -112,7 +112,7 @@ class NamedControlIT {
     /** A load balancer that sends four-letter commands to one member, and sessions to another. */
     private static final class Balancer implements AutoCloseable {
         private final InetAddress host = InetAddress.getLoopbackAddress();
-        private final ServerSocket listener = new ServerSocket(Server.freePort(), 50, host);
+        private final ServerSocket listener = new ServerSocket(Ports.free(), 50, host);
         private final ExecutorService threads = Executors.newCachedThreadPool();
 
         Balancer(Member commands, Member sessions) throws IOException {

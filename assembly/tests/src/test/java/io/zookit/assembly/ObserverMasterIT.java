@@ -27,7 +27,7 @@ class ObserverMasterIT {
     @CsvSource({"OURS, OURS, OURS", "OURS, OURS, APACHE", "APACHE, OURS, OURS", "APACHE, APACHE, OURS"})
     void anObserverServesThroughAFollower(Member.Kind leader, Member.Kind master, Member.Kind observer)
             throws Exception {
-        String port = "observerMasterPort=" + Server.freePort();
+        String port = "observerMasterPort=" + Ports.free();
         try (Ensemble ensemble =
                 Ensemble.of(directory, master, leader, observer).observer(OBSERVER)) {
             ensemble.start(MASTER, port);

@@ -107,7 +107,7 @@ class OldNamesIT {
 
     @Test
     void dataDirectoriesArePreparedOnce() throws Exception {
-        Path configuration = Server.writeConfiguration(directory, Server.freePort());
+        Path configuration = Server.writeConfiguration(directory, Ports.free());
         Path data = directory.resolve("data");
         script(0, "zkServer-initialize.sh", "--configfile=" + configuration, "--myid=7");
         assertEquals("7\n", Files.readString(data.resolve("myid")));
@@ -136,7 +136,7 @@ class OldNamesIT {
 
     @Test
     void theDataOfOtherStoragesIsFoundThroughItsRecord() throws Exception {
-        Path configuration = Server.writeConfiguration(directory, Server.freePort());
+        Path configuration = Server.writeConfiguration(directory, Ports.free());
         Path stored = Files.createDirectories(directory.resolve("data/encrypted+mapdb/mapdb-1"));
         Path copy = Files.createDirectories(directory.resolve("data/encrypted+mapdb-copy"));
         Path record = Files.writeString(directory.resolve("data/storage-owner"), "owner=own\npaths.own=\n");
@@ -154,7 +154,7 @@ class OldNamesIT {
     @Test
     void filesCreatedByRootBelongToTheServerUser() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs to be root");
-        Path configuration = Server.writeConfiguration(directory, Server.freePort());
+        Path configuration = Server.writeConfiguration(directory, Ports.free());
         var user = directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
         Files.setOwner(directory, user);
         script(0, "zkServer-initialize.sh", "--configfile", configuration, "--myid", 1);

@@ -155,7 +155,7 @@ class OwnDistributionIT {
     /** The server starts where there is no Java but its own, and its data is kept by the plugin. */
     private static void assertServes(Distribution made) throws Exception {
         Path home = directory.resolve("server");
-        int port = Server.freePort();
+        int port = Ports.free();
         Path configuration = Server.writeConfiguration(home, port, "plugin.storage=journal", "plugin.auth=world");
         Path tools = directory.resolve("tools");
         copyPrograms(tools);

@@ -97,7 +97,7 @@ class PluginIT {
 
     @Test
     void pluginListShowsInstalledAndSelectedPlugins() throws Exception {
-        Path configuration = Server.writeConfiguration(directory, Server.freePort());
+        Path configuration = Server.writeConfiguration(directory, Ports.free());
         Distribution kit = Distribution.built();
         try (Running list = Running.start(
                 directory,

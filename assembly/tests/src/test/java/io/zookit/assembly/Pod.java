@@ -31,7 +31,7 @@ final class Pod implements AutoCloseable {
     /** Writes what the chart's configuration has for the container. */
     static void configure(Path directory, Chart chart) throws IOException {
         Path folder = Files.createDirectories(directory.resolve("configuration"));
-        for (Map.Entry<String, Object> file : Chart.map(Chart.at(chart.resource("ConfigMap", "zookit"), "data"))
+        for (Map.Entry<String, Object> file : Documents.map(Documents.at(chart.resource("ConfigMap", "zookit"), "data"))
                 .entrySet()) {
             Files.writeString(folder.resolve(file.getKey()), file.getValue().toString());
         }
@@ -77,7 +77,7 @@ final class Pod implements AutoCloseable {
 
     /** What the container runs. */
     Running command() throws IOException {
-        return run(words(Chart.at(container, "command")), Map.of());
+        return run(words(Documents.at(container, "command")), Map.of());
     }
 
     void start() throws IOException {
@@ -86,7 +86,7 @@ final class Pod implements AutoCloseable {
 
     /** Ends it as Kubernetes does: the hook before, then the signal. */
     void stop(int wanted) throws Exception {
-        List<String> hook = words(Chart.at(container, "lifecycle", "preStop", "exec", "command"));
+        List<String> hook = words(Documents.at(container, "lifecycle", "preStop", "exec", "command"));
         try (Running before = run(hook, Map.of("ZOO_MEMBERS_WANTED", Integer.toString(wanted)))) {
             before.exitCode();
         }

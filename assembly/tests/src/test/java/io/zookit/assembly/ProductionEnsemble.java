@@ -76,7 +76,7 @@ final class ProductionEnsemble {
 
     /** Gives server 1 an admin port, and returns it. Call before the start. */
     int enableAdminPort() {
-        adminPort = Server.freePort();
+        adminPort = Ports.free();
         return adminPort;
     }
 

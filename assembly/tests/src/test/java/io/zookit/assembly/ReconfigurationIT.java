@@ -121,7 +121,7 @@ class ReconfigurationIT {
     void clientPortChangeKeepsExistingConnections() throws Exception {
         try (Ensemble ensemble = fourOfWhichThreeAreMembers().startAll()) {
             Member moving = ensemble.member(1);
-            int port = Server.freePort();
+            int port = Ports.free();
             try (Client early = Client.connect(moving.connectString())) {
                 create(early.zk(), "/before");
                 long session = early.zk().getSessionId();

@@ -52,7 +52,7 @@ enum Release {
     }
 
     private boolean isInHistory() throws InterruptedException {
-        if (Chart.program("git").isEmpty() || Files.notExists(Maven.source().resolve(".git"))) {
+        if (Running.program("git").isEmpty() || Files.notExists(Maven.source().resolve(".git"))) {
             return false;
         }
         try (Running git = start(Maven.source(), "git", "rev-parse", "--verify", "--quiet", commit + "^{commit}")) {

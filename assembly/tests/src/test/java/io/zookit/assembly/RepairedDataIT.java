@@ -15,7 +15,7 @@ class RepairedDataIT {
     @TempDir
     Path directory;
 
-    private final int metricsPort = Server.freePort();
+    private final int metricsPort = Ports.free();
 
     /** Two voters need each other for a quorum, so both must also be able to vote. */
     @Test

@@ -2,6 +2,7 @@ package io.zookit.assembly;
 
 import static io.zookit.assembly.Client.bytes;
 import static io.zookit.assembly.Client.text;
+import static io.zookit.assembly.Kerberos.REALM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Apache's Java client by SASL, with passwords and with tickets of a Kerberos server. */
 @Timeout(300)
 class SaslClientsIT {
-    static final String REALM = "EXAMPLE.ORG";
     private static final String SERVICE = "zookeeper/localhost";
 
     private final Distribution distribution = Distribution.built();

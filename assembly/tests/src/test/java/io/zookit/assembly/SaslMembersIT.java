@@ -64,7 +64,7 @@ class SaslMembersIT {
 
     @Test
     void bothKindsMakeOneEnsembleByKerberos() throws Exception {
-        try (Kerberos kerberos = new Kerberos(SaslClientsIT.REALM, directory.resolve("kdc"))) {
+        try (Kerberos kerberos = new Kerberos(Kerberos.REALM, directory.resolve("kdc"))) {
             Path realms = kerberos.configuration(directory.resolve("krb5.conf"));
             String login = kerberos.loginLine("zkquorum/localhost");
             Path file = Files.writeString(
@@ -82,7 +82,7 @@ class SaslMembersIT {
 
     @Test
     void principalsMayUseTheCanonicalNamesOfTheMembers() throws Exception {
-        try (Kerberos kerberos = new Kerberos(SaslClientsIT.REALM, directory.resolve("kdc"))) {
+        try (Kerberos kerberos = new Kerberos(Kerberos.REALM, directory.resolve("kdc"))) {
             Path realms = kerberos.configuration(directory.resolve("krb5.conf"));
             String login = kerberos.loginLine(
                     "zkquorum/" + InetAddress.getByName("127.0.0.1").getCanonicalHostName());

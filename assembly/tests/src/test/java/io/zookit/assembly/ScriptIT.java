@@ -195,7 +195,7 @@ class ScriptIT {
         Distribution copy = distribution.copyTo(home.resolve("the kit"));
         Path link = Files.createDirectories(home.resolve("links")).resolve("zkServer.sh");
         Files.createSymbolicLink(link, Path.of("../the kit/bin/zkServer.sh"));
-        int port = Server.freePort();
+        int port = Ports.free();
         Files.write(
                 home.resolve("my zoo.cfg"),
                 List.of("tickTime=2000", "dataDir=my data", "clientPort=" + port, "clientPortAddress=127.0.0.1"));
@@ -366,7 +366,7 @@ class ScriptIT {
     }
 
     private Path configure(Path home) {
-        Path configuration = Server.writeConfiguration(home, Server.freePort());
+        Path configuration = Server.writeConfiguration(home, Ports.free());
         pidFiles.add(home.resolve("data/zookeeper_server.pid"));
         return configuration;
     }

@@ -68,7 +68,7 @@ class ScriptSurroundingsIT {
         List<String> command = List.of(
                 distribution.directory().resolve("bin/zkCli.sh").toString(),
                 "-server",
-                "127.0.0.1:" + Server.freePort(),
+                "127.0.0.1:" + Ports.free(),
                 "history");
         for (String variable : List.of("JVMFLAGS", "CLIENT_JVMFLAGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
             String output = run(0, directory, Map.of(variable, "-XX:+UseG1GC -Xlog:gc"), command);
@@ -164,7 +164,7 @@ class ScriptSurroundingsIT {
     void oneOfTwoConcurrentStartsReportsTheOther() throws Exception {
         String configuration = configure(
                 "dataDir=" + directory.resolve("data"),
-                "clientPort=" + Server.freePort(),
+                "clientPort=" + Ports.free(),
                 "clientPortAddress=127.0.0.1");
         String script = distribution.script().toString();
         try (Running one = Running.start(directory, Map.of(), List.of(script, "start", configuration));
@@ -179,7 +179,7 @@ class ScriptSurroundingsIT {
     @Test
     void aServerWithItsDataInMemoryNeedsNoDataDirectory() throws Exception {
         String configuration =
-                configure("plugin.storage=memory", "clientPort=" + Server.freePort(), "clientPortAddress=127.0.0.1");
+                configure("plugin.storage=memory", "clientPort=" + Ports.free(), "clientPortAddress=127.0.0.1");
         String script = distribution.script().toString();
         Path pidFile = directory.resolve("zookeeper_server.pid");
         try {

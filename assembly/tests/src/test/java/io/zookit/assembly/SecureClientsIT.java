@@ -204,7 +204,7 @@ class SecureClientsIT {
         try (Running server = Server.refused(
                 distribution,
                 directory.resolve("server"),
-                "secureClientPort=" + Server.freePort(),
+                "secureClientPort=" + Ports.free(),
                 "ssl.keyStore.location=/none.pem")) {
             assertEquals(2, server.exitCode(), server.text());
             assertTrue(

@@ -43,7 +43,7 @@ class SecureCommandLineIT {
 
     @Test
     void everyScriptWorksWithATlsOnlyServer() throws Exception {
-        int admin = Server.freePort();
+        int admin = Ports.free();
         Path secret = keys.secret("server", keys.issue("server"));
         String[] lines = {
             "ssl.keyStore.location=" + secret,
@@ -123,7 +123,7 @@ class SecureCommandLineIT {
 
     @Test
     void theCommandLineLogsInByKerberos() throws Exception {
-        try (Kerberos kerberos = new Kerberos(SaslClientsIT.REALM, directory.resolve("kdc"))) {
+        try (Kerberos kerberos = new Kerberos(Kerberos.REALM, directory.resolve("kdc"))) {
             String realms = "-Djava.security.krb5.conf=" + kerberos.configuration(directory.resolve("krb5.conf"));
             Path services = Files.writeString(
                     directory.resolve("server.conf"),
@@ -137,7 +137,7 @@ class SecureCommandLineIT {
                         + " -Dzookeeper.server.principal=zookeeper/localhost";
                 assertContains(
                         run(0, flags, "zkCli.sh", "-server", server.connectString(), "whoami"),
-                        "sasl: alice@" + SaslClientsIT.REALM);
+                        "sasl: alice@" + Kerberos.REALM);
 
                 String login = "Client { com.sun.security.auth.module.Krb5LoginModule required %s=\"%s\"; };";
                 Files.writeString(

@@ -41,8 +41,8 @@ class SecurePortsIT {
 
     @Test
     void adminCommandsAndMetricsAreServedOverTls() throws Exception {
-        int admin = Server.freePort();
-        int metrics = Server.freePort();
+        int admin = Ports.free();
+        int metrics = Ports.free();
         X509Bundle client = keys.issue("client");
         KeyManager[] own = client.toKeyManagerFactory().getKeyManagers();
         Path secret = keys.secret("server", keys.issue("server"));

@@ -16,15 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server of the distribution in a directory of its own, in the foreground of a process. */
 final class Server implements AutoCloseable {
-    static final int PORT_COUNT = 10_000;
-
-    /** The two JVMs that run the integration tests use separate port ranges, both below the ephemeral ports. */
-    static final int PORT_MIN = 12_000 + Integer.getInteger("zookit.fork", 0) % 2 * PORT_COUNT;
-
-    /** Starts at a random offset, so that another build on this machine is unlikely to use the same ports. */
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_COUNT));
-
     /** What the server prints once it answers clients. */
     static final String READY = "(?i)\\bready\\b";
 
@@ -51,7 +42,7 @@ final class Server implements AutoCloseable {
     static Server start(
             Distribution distribution, Path directory, Map<String, String> environment, String... configuration)
             throws InterruptedException {
-        int port = freePort();
+        int port = Ports.free();
         writeConfiguration(directory, port, configuration);
         Server server = new Server(distribution, directory, port, launch(distribution, directory, environment));
         server.running.awaitLine(READY);
@@ -71,7 +62,7 @@ final class Server implements AutoCloseable {
     static Server startForTls(
             Distribution distribution, Path directory, Map<String, String> environment, String... configuration)
             throws InterruptedException, IOException {
-        int port = freePort();
+        int port = Ports.free();
         Path file = writeConfiguration(directory, port, configuration);
         List<String> lines = new ArrayList<>(Files.readAllLines(file));
         lines.removeIf(line -> line.startsWith("clientPort"));
@@ -84,7 +75,7 @@ final class Server implements AutoCloseable {
 
     /** A server that is expected to refuse: started like any other, but the test does not wait for it to be ready. */
     static Running refused(Distribution distribution, Path directory, String... configuration) {
-        writeConfiguration(directory, freePort(), configuration);
+        writeConfiguration(directory, Ports.free(), configuration);
         return launch(distribution, directory);
     }
 
@@ -152,22 +143,6 @@ final class Server implements AutoCloseable {
     /** The answer to a four-letter word. */
     static String word(int port, String word) throws IOException {
         return FourLetterClient.send("127.0.0.1", port, word, null, (int) Running.PATIENCE.toMillis());
-    }
-
-    /**
-     * Returns a port on which no process listens. Ports are assigned in sequence, because a recently assigned port may
-     * not be bound yet.
-     */
-    static int freePort() {
-        for (int attempt = 0; attempt < 1000; attempt++) {
-            int port = PORT_MIN + Math.floorMod(NEXT_PORT.getAndIncrement(), PORT_COUNT);
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (IOException taken) {
-                // The next one, then.
-            }
-        }
-        throw new IllegalStateException("no free port in the range that starts at " + PORT_MIN);
     }
 
     @Override

@@ -39,7 +39,7 @@ class SessionCommandIT {
             // The list includes the client and the tool.
             assertEquals(
                     abandoned + 2,
-                    Chart.list(
+                    Documents.list(
                                     tool("session", "list", "--json", address)
                                             .expect(0)
                                             .json(),

@@ -20,8 +20,8 @@ final class Shadow implements AutoCloseable {
             "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
 
     private final Path parent;
-    private final int port = Server.freePort();
-    private final int adminPort = Server.freePort();
+    private final int port = Ports.free();
+    private final int adminPort = Ports.free();
 
     /** @param parent the working directory of the script */
     Shadow(Path parent) {

@@ -77,7 +77,7 @@ class SnapshotStreamIT {
 
     @Test
     void apacheStartsFromAZookitSnapshotStream() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         Map<String, String> written;
         Path data = directory.resolve("apache/data/version-2");
         try (Server ours = Server.start(
@@ -116,7 +116,7 @@ class SnapshotStreamIT {
         Map<Integer, Integer> ports = new TreeMap<>();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             for (Member member : ensemble.members()) {
-                int port = Server.freePort();
+                int port = Ports.free();
                 ports.put(member.id(), port);
                 ensemble.start(member.id(), "admin.enableServer=true", EACH_TIME, "admin.serverPort=" + port);
             }

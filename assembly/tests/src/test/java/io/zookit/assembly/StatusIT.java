@@ -51,7 +51,7 @@ class StatusIT {
 
     @Test
     void oneAddressShowsFrozenKilledAndLeaderlessMembers() throws Exception {
-        int adminPort = Server.freePort();
+        int adminPort = Ports.free();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with(DEFAULT_WHITELIST)) {
             ensemble.start(1, "admin.enableServer=true", "admin.serverPort=" + adminPort);
             ensemble.start(2);
@@ -66,7 +66,7 @@ class StatusIT {
             Map<String, Object> healthy = awaitStates(first, "serving", "serving", "serving");
             assertEquals(1, healthy.get("fault_tolerance"));
             assertEquals(ensemble.awaitLeader().id(), healthy.get("leader"));
-            assertEquals(healthy.get("leader"), Chart.at(healthy, "elections", 0, "leader"));
+            assertEquals(healthy.get("leader"), Documents.at(healthy, "elections", 0, "leader"));
             assertEquals(List.of("ok", "ok", "ok"), column(healthy, "digest"));
             for (String field :
                     List.of("zxid", "lag", "version", "clients", "heap_headroom_bytes", "disk_headroom_bytes")) {
@@ -82,7 +82,7 @@ class StatusIT {
             status(first).expect(2, "UNAVAILABLE");
             Map<String, Object> outage = awaitStates(first, "leaderless", "down", "down");
             assertNull(outage.get("fault_tolerance"));
-            assertNull(Chart.list(outage, "elections").get(0).get("duration_millis"));
+            assertNull(Documents.list(outage, "elections").get(0).get("duration_millis"));
             Map<String, Object> fromServer = admin(adminPort);
             for (String field : List.of("health", "summary", "problems", "elections")) {
                 assertEquals(outage.get(field), fromServer.get(field), field);
@@ -109,7 +109,7 @@ class StatusIT {
 
             String servers = ensemble.connectString();
             String line = "server.4=127.0.0.1:%d:%d:observer;127.0.0.1:%d"
-                    .formatted(Server.freePort(), Server.freePort(), Server.freePort());
+                    .formatted(Ports.free(), Ports.free(), Ports.free());
             ToolRun.tool(directory, environment, "member", "add", servers, line).expect(0, "Added server 4");
             ToolRun.tool(directory, environment, "member", "remove", servers, "4")
                     .expect(0, "Removed server 4");
@@ -121,7 +121,7 @@ class StatusIT {
     void tlsOnlyMembersAreFoundAndWithholdDetailsFromAnonymousCallers() throws Exception {
         Keys keys = new Keys(directory.resolve("keys"));
         Path secret = keys.secret("server", keys.issue("server"));
-        int adminPort = Server.freePort();
+        int adminPort = Ports.free();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with(Keys.linesFor(secret))) {
             for (Member member : ensemble.members()) {
                 List<String> lines = ensemble.lines(member);

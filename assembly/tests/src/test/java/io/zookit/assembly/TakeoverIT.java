@@ -34,7 +34,7 @@ class TakeoverIT {
     @TempDir
     Path directory = Path.of("");
 
-    private final List<Integer> ports = List.of(Server.freePort(), Server.freePort(), Server.freePort());
+    private final List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
     private final List<Client> clients = new ArrayList<>();
 
     /** A folder for each member, named after its port, and a script for each kind of server that starts and stops it there. */
@@ -43,7 +43,7 @@ class TakeoverIT {
         List<String> members = new ArrayList<>();
         for (int port : ports) {
             members.add(
-                    "server.%d=127.0.0.1:%d:%d".formatted(members.size() + 1, Server.freePort(), Server.freePort()));
+                    "server.%d=127.0.0.1:%d:%d".formatted(members.size() + 1, Ports.free(), Ports.free()));
         }
         for (int place = 0; place < ports.size(); place++) {
             Path home = directory.resolve(ports.get(place).toString());

@@ -40,7 +40,7 @@ class ToolIT {
                     run(0, words[0], Arrays.copyOfRange(words, 1, words.length)).text();
             assertTrue(text.contains(version), command + ": " + text);
         }
-        String shell = run(0, "zkCli.sh", "-server", "127.0.0.1:" + Server.freePort(), "version")
+        String shell = run(0, "zkCli.sh", "-server", "127.0.0.1:" + Ports.free(), "version")
                 .text();
         assertTrue(shell.contains(version), shell);
     }
@@ -81,7 +81,7 @@ class ToolIT {
                     .text();
             assertTrue(running.contains("in use"), running);
         }
-        Path configuration = Server.writeConfiguration(directory, Server.freePort());
+        Path configuration = Server.writeConfiguration(directory, Ports.free());
         try (Running refused = Server.refused(DISTRIBUTION, directory)) {
             assertEquals(3, refused.exitCode(), refused.text());
             assertTrue(refused.text().contains("zkTool.sh convert"), refused.text());

@@ -50,7 +50,7 @@ record ToolRun(int exitCode, String text) {
 
     /** Returns one field of each member in a JSON status. */
     static List<Object> column(Map<String, Object> status, String field) {
-        return Chart.list(status, "members").stream()
+        return Documents.list(status, "members").stream()
                 .map(member -> member.get(field))
                 .toList();
     }

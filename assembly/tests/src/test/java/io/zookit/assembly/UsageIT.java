@@ -32,7 +32,7 @@ class UsageIT {
 
     @Test
     void topShowsTheBusiestClients() throws Exception {
-        int port = Server.freePort();
+        int port = Ports.free();
         String address = "127.0.0.1:" + port;
         try (Server server = Server.start(
                         DISTRIBUTION, directory, "admin.serverPort=" + port, "admin.serverAddress=127.0.0.1");
