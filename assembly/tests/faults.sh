@@ -25,4 +25,4 @@ fi
 exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
   -cp "$here/target/test-classes:$(cat "$libraries")" \
   -Dzookit.distribution="$zookit" -Dzookit.faults.directory="$here/target/faults" \
-  io.zookit.assembly.FaultSuiteMain ${words[@]+"${words[@]}"}
+  io.zookit.assembly.faults.FaultSuiteMain ${words[@]+"${words[@]}"}

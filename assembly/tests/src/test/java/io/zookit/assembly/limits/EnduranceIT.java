@@ -1,0 +1,132 @@
+package io.zookit.assembly.limits;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.limits.ResourceUsage.Resource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs a {@link ChurnLoad} with elections on the production configuration, and checks that the members' resources level off. No member
+ * restarts, because that would hide a leak. The samples are written to {@code target/endurance.tsv}.
+ */
+@EnabledOnOs(OS.LINUX)
+@EnabledIfSystemProperty(named = "zookit.endurance.minutes", matches = "[1-9][0-9]*")
+class EnduranceIT {
+    private static final int REQUESTS_PER_PHASE = 8_000;
+    /** Each third of the run must see every member lead. */
+    private static final int ROUNDS_MIN = 9;
+
+    private static final Pattern LEADER = Pattern.compile("\"leader\": *(\\d+)");
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private final Map<Integer, List<Map<Resource, Long>>> samples = new TreeMap<>();
+    private final StringBuilder table = new StringBuilder("round\tsessions\trequests\tserver");
+
+    @Test
+    void resourcesLevelOff() throws Exception {
+        ProductionEnsemble ensemble = new ProductionEnsemble(directory);
+        try {
+            ensemble.set("SERVER_JVMFLAGS", ResourceUsage.JVM_OPTION);
+            // With the defaults, the history would grow for a day.
+            List.of("history.maxBytes=16000000", "snapCount=20000", "preAllocSize=4096")
+                    .forEach(ensemble::addCommonLine);
+            ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
+                    + DigestAuthenticationProvider.generateDigest("super:secret"));
+            ensemble.start();
+            run(ensemble, Duration.ofMinutes(Long.getLong("zookit.endurance.minutes")));
+            ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
+        } finally {
+            ensemble.stop();
+        }
+        assertEquals(List.of(), growingResources(), table::toString);
+    }
+
+    private void run(ProductionEnsemble ensemble, Duration duration) throws Exception {
+        List.of(Resource.values()).forEach(resource -> table.append('\t').append(resource));
+        Random seeds = new Random(1);
+        ChurnLoad load = new ChurnLoad(ensemble);
+        long deadline = System.nanoTime() + duration.toNanos();
+        try {
+            for (int round = 0; round < ROUNDS_MIN || System.nanoTime() < deadline; round++) {
+                load.start(seeds);
+                load.awaitRequests(REQUESTS_PER_PHASE);
+                freezeLeader(ensemble, load);
+                int next = ProductionEnsemble.IDS.get(round % ProductionEnsemble.IDS.size());
+                if (leader(ensemble) != next) {
+                    ensemble.run("zkTool.sh move-leader $SERVERS $ID", next);
+                }
+                load.awaitRequests(REQUESTS_PER_PHASE);
+                load.pause();
+                sample(ensemble, round + "\t" + load.sessions() + "\t" + load.requests());
+            }
+        } finally {
+            load.close();
+        }
+    }
+
+    /** Stops the leader's process until the others serve under a new one. */
+    private static void freezeLeader(ProductionEnsemble ensemble, ChurnLoad load) throws Exception {
+        int leader = leader(ensemble);
+        ensemble.run("kill -STOP " + ensemble.pid(leader), leader);
+        load.awaitRequests(REQUESTS_PER_PHASE / 5);
+        ensemble.run("kill -CONT " + ensemble.pid(leader), leader);
+    }
+
+    private static int leader(ProductionEnsemble ensemble) throws Exception {
+        ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
+        String status = ensemble.shell("zkTool.sh status --json $SERVERS").text();
+        Matcher leader = LEADER.matcher(status);
+        assertTrue(leader.find(), status);
+        return Integer.parseInt(leader.group(1));
+    }
+
+    private void sample(ProductionEnsemble ensemble, String progress) throws Exception {
+        for (int id : ProductionEnsemble.IDS) {
+            Map<Resource, Long> usage = ResourceUsage.of(ensemble, id);
+            samples.computeIfAbsent(id, first -> new ArrayList<>()).add(usage);
+            table.append('\n').append(progress).append('\t').append(id);
+            usage.values().forEach(value -> table.append('\t').append(value));
+        }
+        Files.writeString(Path.of("target/endurance.tsv"), table + "\n");
+    }
+
+    /** Compares the peak of the last third with that of the middle third. The first third is the warm-up. */
+    private List<String> growingResources() {
+        List<String> growing = new ArrayList<>();
+        samples.forEach((id, rounds) -> {
+            int third = rounds.size() / 3;
+            int end = rounds.size();
+            for (Resource resource : Resource.values()) {
+                long middle = peak(rounds.subList(end - 2 * third, end - third), resource);
+                long last = peak(rounds.subList(end - third, end), resource);
+                if (last > middle + resource.variation) {
+                    growing.add("%s of server %d grew from %d to %d".formatted(resource, id, middle, last));
+                }
+            }
+        });
+        return growing;
+    }
+
+    private static long peak(List<Map<Resource, Long>> rounds, Resource resource) {
+        return rounds.stream().mapToLong(usage -> usage.get(resource)).max().orElseThrow();
+    }
+}

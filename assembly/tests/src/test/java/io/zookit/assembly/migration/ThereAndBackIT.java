@@ -1,0 +1,116 @@
+package io.zookit.assembly.migration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Page;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The walk of docs/operate/migrating-from-apache.md with one data directory: from Apache's server to ours and back, twice, by the page's commands. */
+class ThereAndBackIT {
+    private static final Distribution DISTRIBUTION = Distribution.built();
+    private static final String CONFIG_OF_PAGE = "/etc/zookeeper/zoo.cfg";
+    private static final int SESSION_TIMEOUT_MILLIS = 30_000;
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private final List<String> znodes = new ArrayList<>();
+
+    /** The conversions that the page shows, in their order: there, back, and there once more. */
+    private List<List<String>> conversions() throws Exception {
+        Path config = Files.write(
+                directory.resolve("page.cfg"), List.of("dataDir=" + directory.resolve("data"), "clientPort=2181"));
+        try (Stream<String> lines =
+                Files.lines(Page.of("docs/operate/migrating-from-apache.md").file())) {
+            return lines.filter(line -> line.startsWith("    zkTool.sh convert "))
+                    .map(line -> line.strip().replace(CONFIG_OF_PAGE, config.toString()))
+                    .map(line -> List.of(line.split(" ")))
+                    .toList();
+        }
+    }
+
+    private String run(int exitCode, List<String> command) throws InterruptedException {
+        List<String> words = new ArrayList<>(command);
+        words.set(
+                0, DISTRIBUTION.directory().resolve("bin").resolve(words.get(0)).toString());
+        try (Running tool = Running.start(directory, Map.of(), words)) {
+            assertEquals(exitCode, tool.exitCode(), tool.text());
+            return tool.text();
+        }
+    }
+
+    /** Everything written so far is there, and one more znode is added. */
+    private void use(String connectString) throws Exception {
+        ZooKeeper client = ApacheDataIT.connect(connectString, SESSION_TIMEOUT_MILLIS);
+        try {
+            for (String znode : znodes) {
+                assertNotNull(client.exists(znode, false), znode);
+            }
+            String added = "/znode-" + znodes.size();
+            client.create(added, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            znodes.add(added);
+        } finally {
+            client.close();
+        }
+    }
+
+    private void useApache() throws Exception {
+        try (ApacheServer apache = ApacheServer.start(directory)) {
+            use(apache.connectString());
+            apache.process().kill();
+        }
+    }
+
+    private void useOurs() throws Exception {
+        try (Server ours = Server.start(DISTRIBUTION, directory)) {
+            use(ours.connectString());
+        }
+    }
+
+    /** A start with a storage that was left behind. */
+    private void assertRefused(String... configuration) throws Exception {
+        try (Running refused = Server.refused(DISTRIBUTION, directory, configuration)) {
+            assertEquals(3, refused.exitCode(), refused.text());
+            assertTrue(refused.text().contains("convert --set-aside"), refused.text());
+        }
+        String file = directory.resolve("zoo.cfg").toString();
+        assertTrue(run(1, List.of("zkTool.sh", "doctor", file)).contains("contains a newer version of the data"));
+        assertTrue(run(2, List.of("zkTool.sh", "check-config", file)).contains("contains a newer version of the data"));
+    }
+
+    @Test
+    void apacheAndZookitEachContinueFromTheOthersData() throws Exception {
+        List<List<String>> conversions = conversions();
+        List<String> there = conversions.get(0);
+        List<String> back = conversions.get(conversions.size() - 2);
+        List<String> again = conversions.get(conversions.size() - 1);
+        useApache();
+        run(0, there);
+        useOurs();
+        assertRefused("plugin.storage=files");
+        run(0, back);
+        useApache();
+        assertRefused();
+        run(0, again);
+        useOurs();
+        run(0, back);
+        useApache();
+        assertEquals(5, znodes.size());
+    }
+}

@@ -1,0 +1,113 @@
+package io.zookit.assembly.monitoring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.HttpPage;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who asks a running server for most, and what a limit for a path does to clients. */
+class UsageIT {
+    private static final Distribution DISTRIBUTION = Distribution.built();
+    private static final int REQUESTS = 40;
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private Running top(String... arguments) {
+        List<String> command = new ArrayList<>(
+                List.of(DISTRIBUTION.directory().resolve("bin/zkTool.sh").toString(), "top"));
+        command.addAll(List.of(arguments));
+        return Running.start(directory, Map.of(), command);
+    }
+
+    @Test
+    void topShowsTheBusiestClients() throws Exception {
+        int port = Ports.free();
+        String address = "127.0.0.1:" + port;
+        try (Server server = Server.start(
+                        DISTRIBUTION, directory, "admin.serverPort=" + port, "admin.serverAddress=127.0.0.1");
+                Client client = Client.connect(server)) {
+            client.zk().addAuthInfo("digest", "bob:secret".getBytes(StandardCharsets.UTF_8));
+            client.zk().create("/app", new byte[500], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            for (int i = 0; i < REQUESTS; i++) {
+                client.zk().getData("/app", true, null);
+                client.zk().create("/app/x-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+            }
+            try (Running top = top(address)) {
+                assertEquals(0, top.exitCode(), top::text);
+                String text = top.text();
+                for (String line : List.of(
+                        "paths by requests per second\n +[0-9.]+  /app\n +[0-9.]+  /app/x-\n",
+                        "paths by children\n +40  /app\n",
+                        "paths by data bytes\n +500  /app\n",
+                        "paths by watches\n +1  /app\n",
+                        "clients by watches\n +1  127.0.0.1\n",
+                        "users by requests per second\n +[0-9.]+  digest:bob\n",
+                        "users by watches\n +1  digest:bob")) {
+                    assertTrue(Pattern.compile(line).matcher(text).find(), () -> line + "\nin\n" + text);
+                }
+            }
+            try (Running top = top(address, "--json", "--count", "1")) {
+                assertEquals(0, top.exitCode(), top::text);
+                assertEquals(
+                        HttpPage.get(port, "/commands/top?count=1").body().replaceAll("[0-9.]+", "N"),
+                        top.text().replaceAll("[0-9.]+", "N"));
+            }
+            try (Running anonymous = top("127.0.0.1:" + server.port())) {
+                assertEquals(3, anonymous.exitCode(), anonymous::text);
+                assertTrue(anonymous.text().contains("Permission denied"), anonymous::text);
+            }
+        }
+    }
+
+    @Test
+    void aRequestAboveTheLimitOfItsPathIsRefusedWhereLimitsAreEnforced() throws Exception {
+        String[] limits = {"limits.path.app=5 /app", "limits.user.all=1000 *", "4lw.commands.whitelist=mntr"};
+        try (Server server = Server.start(DISTRIBUTION, directory.resolve("observing"), limits)) {
+            assertEquals(REQUESTS, carriedOut(server));
+            String numbers = Server.word(server.port(), "mntr");
+            assertTrue(numbers.matches("(?s).*zk_path_rate_exceeded\t[1-9].*"), numbers);
+            assertTrue(numbers.contains("zk_path_rate_rejected\t0\n"), numbers);
+        }
+        String[] enforced = {limits[0], limits[1], limits[2], "limits.enforceRates=true"};
+        try (Server server = Server.start(DISTRIBUTION, directory.resolve("refusing"), enforced)) {
+            int carriedOut = carriedOut(server);
+            assertTrue(carriedOut >= 4 && carriedOut < REQUESTS, () -> "carried out: " + carriedOut);
+            String numbers = Server.word(server.port(), "mntr");
+            assertTrue(numbers.contains("zk_path_rate_rejected\t" + (REQUESTS - carriedOut) + "\n"), numbers);
+        }
+    }
+
+    /** How many of some requests come back with data; the client goes on after each that is refused. */
+    private static int carriedOut(Server server) throws Exception {
+        int count = 0;
+        try (Client client = Client.connect(server)) {
+            client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            for (int i = 0; i < REQUESTS; i++) {
+                try {
+                    assertEquals(3, client.zk().getData("/app", false, null).length);
+                    count++;
+                } catch (KeeperException.ThrottledOpException refused) {
+                    assertEquals(2, client.zk().getChildren("/", false).size());
+                }
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,310 @@
+package io.zookit.assembly.packaging;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Logins;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Waiting;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The entry points of the images, with the variables of those that they stand in for, on directories of the test. */
+class ImageEntryIT {
+    private static final Distribution DISTRIBUTION = Distribution.built();
+    private static final Path IMAGE = DISTRIBUTION.directory().resolve("image");
+    private static final Path BITNAMI_RUN = IMAGE.resolve("bitnami-run.sh");
+
+    @TempDir
+    Path directory = Path.of("");
+
+    /** Runs a command through an entry point; root stays root, whose directories these are. */
+    private Running enter(String entryPoint, Map<String, String> variables, Object... command) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("ZOO_UID", "0");
+        environment.put("PATH", DISTRIBUTION.directory().resolve("bin") + ":" + System.getenv("PATH"));
+        environment.put("TMPDIR", directory.toString());
+        environment.putIfAbsent("ZOO_LOG_DIR", directory.resolve("logs").toString());
+        List<String> words = new ArrayList<>(List.of(IMAGE.resolve(entryPoint).toString()));
+        List.of(command).forEach(word -> words.add(word.toString()));
+        return Running.start(directory, environment, words);
+    }
+
+    private Map<String, String> official(int port) throws Exception {
+        return new HashMap<>(Map.of(
+                "ZOO_CONF_DIR",
+                        Files.createDirectories(directory.resolve("conf")).toString(),
+                "ZOO_DATA_DIR",
+                        Files.createDirectories(directory.resolve("data")).toString(),
+                "ZOO_DATA_LOG_DIR",
+                        Files.createDirectories(directory.resolve("datalog")).toString(),
+                "ZOO_SERVERS", "server.3=127.0.0.1:%d:%d;127.0.0.1:%d".formatted(port + 1, port + 2, port),
+                "ZOO_MY_ID", "3",
+                "ZOO_ADMINSERVER_ENABLED", "false"));
+    }
+
+    private Map<String, String> bitnami(int port) throws Exception {
+        Files.createDirectories(directory.resolve("root/zookeeper/conf"));
+        Files.createDirectories(directory.resolve("volume/zookeeper/data"));
+        return new HashMap<>(Map.of(
+                "BITNAMI_ROOT_DIR", directory.resolve("root").toString(),
+                "BITNAMI_VOLUME_DIR", directory.resolve("volume").toString(),
+                "ZOO_CFG_clientPortAddress", "127.0.0.1",
+                "ZOO_PORT_NUMBER", Integer.toString(port)));
+    }
+
+    @Test
+    void theVariablesOfTheOfficialImageBecomeAServer() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = official(port);
+        variables.put("ZOO_TICK_TIME", "1500");
+        variables.put("ZOO_4LW_COMMANDS_WHITELIST", "srvr, conf");
+        variables.put("ZOO_CFG_EXTRA", "snapCount=5000 minSessionTimeout=4000");
+        try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
+            server.awaitLine(Server.READY);
+            String effective = Server.word(port, "conf");
+            for (String line : List.of(
+                    "dataDir=" + directory.resolve("data"),
+                    "dataLogDir=" + directory.resolve("datalog"),
+                    "tickTime=1500",
+                    "minSessionTimeout=4000")) {
+                assertTrue(effective.contains(line), () -> line + " is missing:\n" + effective);
+            }
+        }
+        assertEquals("3\n", Files.readString(directory.resolve("data/myid")));
+    }
+
+    @Test
+    void theLogOfAnotherStorageStaysInTheDataDirectory() throws Exception {
+        Map<String, String> variables = official(Ports.free());
+        Files.createDirectory(directory.resolve("data/encrypted+files"));
+        Files.writeString(
+                directory.resolve("data/storage-owner"),
+                "owner=encrypted+files\npaths.encrypted+files=encrypted+files\n");
+        try (Running script = enter("docker-entrypoint.sh", variables, "zkServer.sh", "print-cmd")) {
+            assertEquals(0, script.exitCode(), script::text);
+        }
+        assertTrue(Files.readAllLines(directory.resolve("conf/zoo.cfg"))
+                .contains("dataLogDir=" + directory.resolve("data")));
+    }
+
+    @Test
+    void existingConfigurationOverridesEnvironmentVariables() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = official(Ports.free());
+        Path own = Server.writeConfiguration(directory.resolve("conf"), port);
+        String before = Files.readString(own);
+        try (Running server = enter("docker-entrypoint.sh", variables, "start-foreground")) {
+            server.awaitLine(Server.READY);
+            assertTrue(Server.word(port, "srvr").contains("Mode: standalone"));
+        }
+        assertEquals(before, Files.readString(own));
+    }
+
+    /** Folders of the variables are made where they are missing, and the data that counts is that of the configuration. */
+    @Test
+    void dataOfApacheThatAnOwnConfigurationNamesIsServed() throws Exception {
+        try (ApacheServer apache = ApacheServer.start(directory.resolve("own"));
+                Client client = Client.connect(apache.connectString())) {
+            client.zk().create("/from-apache", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        // A copy that an administrator has made is no other storage.
+        Path data = directory.resolve("own/data");
+        Distribution.copy(data.resolve("version-2"), data.resolve("version-2.bak"));
+        int port = Ports.free();
+        Map<String, String> variables = official(Ports.free());
+        variables.put("ZOO_DATA_DIR", directory.resolve("no folder/yet").toString());
+        Files.write(
+                directory.resolve("conf/zoo.cfg"),
+                List.of(
+                        "dataDir=" + directory.resolve("own/data"),
+                        "clientPort=" + port,
+                        "clientPortAddress=127.0.0.1",
+                        "admin.enableServer=false"));
+        try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
+            server.awaitLine(Server.READY);
+            try (Client client = Client.connect("127.0.0.1:" + port)) {
+                assertTrue(client.zk().exists("/from-apache", false) != null);
+            }
+        }
+    }
+
+    @Test
+    void missingConfigurationDirectoryFallsBackToAnotherLocation() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = official(port);
+        variables.put("ZOO_CONF_DIR", directory.resolve("none").toString());
+        try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
+            server.awaitLine(Server.READY);
+            assertTrue(Server.word(port, "srvr").contains("Mode: standalone"));
+        }
+        assertTrue(Files.readString(directory.resolve("zookeeper-conf/zoo.cfg")).contains("server.3=127.0.0.1:"));
+    }
+
+    @Test
+    void aLogBesideItsSnapshotsStaysThere() throws Exception {
+        try (Server before = Server.start(DISTRIBUTION, directory);
+                Client client = Client.connect(before)) {
+            client.zk().create("/before", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        int port = Ports.free();
+        try (Running server = enter("docker-entrypoint.sh", official(port), "zkServer.sh", "start-foreground")) {
+            server.awaitLine(Server.READY);
+            try (Client client = Client.connect("127.0.0.1:" + port)) {
+                assertTrue(client.zk().exists("/before", false) != null);
+            }
+        }
+    }
+
+    /** Data that Apache's server has written stays in its format, so that it can go on with the folder. */
+    @Test
+    void theDataFolderOfBitnamisImageIsServedInPlace() throws Exception {
+        int port = Ports.free();
+        Path data = directory.resolve("volume/zookeeper/data");
+        try (ApacheServer apache = ApacheServer.start(directory.resolve("volume/zookeeper"));
+                Client client = Client.connect(apache.connectString())) {
+            client.zk().create("/from-apache", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        Map<String, String> variables = bitnami(port);
+        variables.put(
+                "ZOO_SERVER_ID_FILE",
+                Files.writeString(directory.resolve("id"), "2\n").toString());
+        try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            server.awaitLine(Server.READY);
+            try (Client client = Client.connect("127.0.0.1:" + port)) {
+                assertTrue(client.zk().exists("/from-apache", false) != null);
+                client.zk().create("/from-zookit", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            try (Running probe = enter("bitnami-healthcheck.sh", variables)) {
+                assertEquals(0, probe.exitCode(), probe::text);
+            }
+        }
+        try (Running probe = enter("bitnami-healthcheck.sh", variables)) {
+            assertEquals(1, probe.exitCode(), probe::text);
+        }
+        assertEquals("2\n", Files.readString(data.resolve("myid")));
+        assertFalse(Files.exists(data.resolve("mapdb-1")));
+        try (ApacheServer again = ApacheServer.start(directory.resolve("volume/zookeeper"));
+                Client client = Client.connect(again.connectString())) {
+            assertTrue(client.zk().exists("/from-zookit", false) != null);
+        }
+    }
+
+    @Test
+    void theUsersOfBitnamisImageLogIn() throws Exception {
+        int port = Ports.free();
+        Map<String, String> variables = bitnami(port);
+        variables.put("ZOO_ENABLE_AUTH", "yes");
+        variables.put("ZOO_SERVER_USERS", "alice,bob");
+        variables.put("ZOO_SERVER_PASSWORDS", "a\\\"b;c*");
+        try (Logins logins = new Logins();
+                Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            server.awaitLine(Server.READY);
+            String address = "127.0.0.1:" + port;
+            for (Map.Entry<String, String> user :
+                    Map.of("alice", "a\\\"b", "bob", "c*").entrySet()) {
+                var login = logins.client(Logins.byPassword(user.getKey(), user.getValue()));
+                try (Client client = Client.begin(address, login)) {
+                    client.await(KeeperState.SaslAuthenticated);
+                    client.zk().create("/" + user.getKey(), null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+                }
+            }
+            try (Client stranger = Client.begin(address, logins.client(Logins.byPassword("alice", "c*")))) {
+                stranger.await(KeeperState.AuthFailed);
+            }
+            try (Client nameless = Client.connect(address)) {
+                Waiting.until(() -> isClosed(nameless), () -> "the root is closed to others\n" + server.text());
+            }
+        }
+        variables.put("ZOO_SERVER_PASSWORDS", "one");
+        Files.delete(directory.resolve("root/zookeeper/conf/zoo.cfg"));
+        Files.delete(directory.resolve("root/zookeeper/conf/zoo_jaas.conf"));
+        try (Running refused = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            assertEquals(1, refused.exitCode(), refused::text);
+            assertTrue(refused.text().contains("2 users and 1 passwords"), refused.text());
+        }
+    }
+
+    @Test
+    void passwordsArriveUnchangedInAFileThatOnlyItsOwnerCanRead() throws Exception {
+        String password = " a\\tb\\\\c&\"$d\nsnapCount=2\\";
+        Map<String, String> variables = bitnami(Ports.free());
+        variables.put("ZOO_TLS_CLIENT_ENABLE", "yes");
+        variables.put("ZOO_TLS_CLIENT_KEYSTORE_PASSWORD", password);
+        variables.put("ZOO_CFG_ssl_trustStore_password", password);
+        // An invalid value ends the server right after the file is written.
+        variables.put("ZOO_TICK_TIME", "invalid");
+        try (Running bitnami = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN);
+                Running official = enter("docker-entrypoint.sh", official(Ports.free()), "version")) {
+            assertTrue(bitnami.exitCode() != 0, bitnami::text);
+            assertEquals(0, official.exitCode(), official::text);
+        }
+        Properties written = new Properties();
+        written.load(new StringReader(Files.readString(directory.resolve("root/zookeeper/conf/zoo.cfg"))));
+        assertEquals(password, written.getProperty("ssl.keyStore.password"));
+        assertEquals(password, written.getProperty("ssl.trustStore.password"));
+        for (String file : List.of("root/zookeeper/conf/zoo.cfg", "conf/zoo.cfg")) {
+            assertEquals(
+                    "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file))));
+        }
+    }
+
+    private static boolean isClosed(Client client) throws Exception {
+        try {
+            client.zk().getChildren("/", false);
+            return false;
+        } catch (KeeperException.NoAuthException closed) {
+            return true;
+        }
+    }
+
+    @Test
+    void theServersOfBitnamisImageKeepTheirNumbers() throws Exception {
+        int election = Ports.free();
+        int quorum = Ports.free();
+        Map<String, String> variables = bitnami(Ports.free());
+        String ports = ":" + quorum + ":" + election;
+        variables.remove("ZOO_CFG_clientPortAddress");
+        variables.put("ZOO_SERVER_ID", "5");
+        variables.put("ZOO_SERVERS", "127.0.0.1%1$s::5,127.0.0.2%1$s::7 127.0.0.3%1$s::9".formatted(ports));
+        variables.put("ZOO_CFG_snapshot_trust_empty", "true");
+        // As an image of the official kind has them, whose log would go with the container.
+        variables.put("ZOO_DATA_DIR", "/data");
+        variables.put("ZOO_DATA_LOG_DIR", "/datalog");
+        try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            server.awaitLine("ready: looking");
+            try (Running probe = enter("bitnami-healthcheck.sh", variables)) {
+                assertEquals(0, probe.exitCode(), "a server without a leader is not to be ended: " + probe.text());
+            }
+        }
+        List<String> lines = Files.readAllLines(directory.resolve("root/zookeeper/conf/zoo.cfg"));
+        String port = variables.get("ZOO_PORT_NUMBER");
+        assertTrue(
+                lines.containsAll(List.of(
+                        "server.5=127.0.0.1" + ports + ";" + port,
+                        "server.7=127.0.0.2" + ports + ";" + port,
+                        "server.9=127.0.0.3" + ports + ";" + port,
+                        "snapshot.trust.empty=true")),
+                lines::toString);
+        assertFalse(lines.contains("dataLogDir=/datalog"));
+    }
+}

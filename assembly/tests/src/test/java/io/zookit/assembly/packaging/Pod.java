@@ -1,0 +1,159 @@
+package io.zookit.assembly.packaging;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Documents;
+import io.zookit.assembly.fixture.Hosts;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A pod of the chart without Kubernetes: its command with its variables, on a host of its own, with folders of the test in the place of its
+ * volumes.
+ */
+final class Pod implements AutoCloseable {
+    private final Hosts hosts;
+    private final int place;
+    private final Path directory;
+    private final Map<String, Object> container;
+    private Running running;
+
+    Pod(Hosts hosts, int place, Path directory, Map<String, Object> container) {
+        this.hosts = hosts;
+        this.place = place;
+        this.directory = directory;
+        this.container = container;
+    }
+
+    /** Writes what the chart's configuration has for the container. */
+    static void configure(Path directory, Chart chart) throws IOException {
+        Path folder = Files.createDirectories(directory.resolve("configuration"));
+        for (Map.Entry<String, Object> file : Documents.map(Documents.at(chart.resource("ConfigMap", "zookit"), "data"))
+                .entrySet()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue().toString());
+        }
+    }
+
+    private Map<String, String> environment() throws IOException {
+        Map<String, String> variables = new HashMap<>();
+        for (Map.Entry<String, String> variable : Chart.environment(container).entrySet()) {
+            variables.put(variable.getKey(), here(variable.getValue()));
+        }
+        variables.putIfAbsent("ZOO_MEMBER_NAME", "zookit-" + place);
+        variables.put("ZK_SERVER_HEAP", "128");
+        variables.put(
+                "TMPDIR",
+                Files.createDirectories(directory.resolve("tmp-" + place)).toString());
+        return variables;
+    }
+
+    /** Folders of the container are folders of the test. */
+    private String here(String value) {
+        if (value.startsWith("/etc/zookit")) {
+            return directory.resolve("configuration").toString();
+        }
+        return value.startsWith("/data") || value.startsWith("/tmp")
+                ? directory.resolve("volume-" + place) + value
+                : value;
+    }
+
+    private Running run(List<String> command, Map<String, String> more) throws IOException {
+        Map<String, String> variables = environment();
+        variables.putAll(more);
+        List<String> words = new ArrayList<>(command);
+        words.set(
+                0,
+                words.get(0)
+                        .replace("/opt/zookit", Distribution.built().directory().toString()));
+        return Running.start(directory, variables, hosts.on(place, words));
+    }
+
+    private static List<String> words(Object command) {
+        return ((List<?>) command).stream().map(Object::toString).toList();
+    }
+
+    /** What the container runs. */
+    Running command() throws IOException {
+        return run(words(Documents.at(container, "command")), Map.of());
+    }
+
+    void start() throws IOException {
+        running = command();
+    }
+
+    /** Ends it as Kubernetes does: the hook before, then the signal. */
+    void stop(int wanted) throws Exception {
+        List<String> hook = words(Documents.at(container, "lifecycle", "preStop", "exec", "command"));
+        try (Running before = run(hook, Map.of("ZOO_MEMBERS_WANTED", Integer.toString(wanted)))) {
+            before.exitCode();
+        }
+        running.terminate();
+        running.exitCode();
+    }
+
+    /** Waits until the container has ended by itself, as Kubernetes does before it starts it again. */
+    void awaitEnd() throws Exception {
+        running.exitCode();
+    }
+
+    /** What the command line for clients prints in this pod. */
+    String client(String... words) throws Exception {
+        List<String> command = new ArrayList<>(List.of("/opt/zookit/bin/zkCli.sh"));
+        command.addAll(List.of(words));
+        try (Running client = run(command, Map.of())) {
+            assertEquals(0, client.exitCode(), client::text);
+            return client.text();
+        }
+    }
+
+    /** Pipes a backup into the documented restore command. */
+    Running restore(Path backup) throws IOException {
+        Path script = Distribution.built().directory().resolve("image/member.sh");
+        return run(List.of("sh", "-c", "cat \"$1\" | \"$0\" restore", script.toString(), backup.toString()), Map.of());
+    }
+
+    /** An answer on the pod's own loopback. */
+    String word(String word) throws Exception {
+        String script = "exec 3<> /dev/tcp/127.0.0.1/2181 && printf %s \"$0\" >&3 && cat <&3";
+        try (Running query = Running.start(directory, Map.of(), hosts.on(place, List.of("bash", "-c", script, word)))) {
+            return query.exitCode() == 0 ? query.text() : "";
+        }
+    }
+
+    /** Waits until it serves as one of these. */
+    void awaitMode(String... modes) throws Exception {
+        Waiting.until(
+                () -> List.of(modes).stream().anyMatch(word("srvr")::contains),
+                () -> "server " + place + " is one of " + List.of(modes) + "\n" + text());
+    }
+
+    /** Waits until the members that it goes by are so many voters. */
+    void awaitVoters(int count) throws Exception {
+        Waiting.until(
+                () -> word("conf")
+                                .lines()
+                                .filter(line -> line.matches("server\\.\\d+=.*:participant.*"))
+                                .count()
+                        == count,
+                () -> "there are " + count + " voters\n" + text());
+    }
+
+    String text() {
+        return running == null ? "" : running.text();
+    }
+
+    @Override
+    public void close() {
+        if (running != null) {
+            running.close();
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.zookit.assembly.plugins;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Maven;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A user's own distribution, made from ours by a list. */
+class AssembleIT {
+    private static final List<String> SMALL = List.of(
+            "# small",
+            "transport-netty",
+            "consensus-single",
+            "storage-memory # no files",
+            "auth-world",
+            "session-buckets",
+            "-terminal");
+    private static final long MINIMAL_BYTES_MAX = 5_700_000;
+
+    @TempDir
+    Path directory = Path.of("");
+
+    @Test
+    void theMinimalListMakesASmallDistributionThatStarts() throws Exception {
+        Path lists = Maven.source().resolve("assembly/plugins");
+        List<String> settings = Files.readAllLines(lists.resolve("minimal.cfg"));
+        Path selector = directory.resolve("own/transport-selector");
+        Distribution.copy(Maven.source().resolve("plugins/transport-selector/target/plugin"), selector);
+        // Under the name of a plugin of ours, but from outside: what a user names comes before what we have.
+        Path own = directory.resolve("own/storage-memory");
+        Distribution.copy(Distribution.built().plugins().resolve("storage-memory"), own);
+        List<String> minimal = Files.readAllLines(lists.resolve("minimal.list"));
+        Path archive = directory.resolve("made.zip");
+        String removed = "made/plugins/storage-removed/storage.jar";
+        try (ZipOutputStream earlier = new ZipOutputStream(Files.newOutputStream(archive))) {
+            earlier.putNextEntry(new ZipEntry(removed));
+        }
+        try (Running run = assemble(minimal, String.join("\n", settings), selector, own)) {
+            assertEquals(0, run.exitCode(), run.text());
+        }
+        // Without a program zip there is none.
+        if (Files.exists(archive)) {
+            try (ZipFile zip = new ZipFile(archive.toFile())) {
+                assertNull(zip.getEntry(removed), "a plugin of an earlier distribution");
+                assertNotNull(zip.getEntry("made/bin/zkServer.sh"));
+            }
+        }
+        Distribution made = new Distribution(directory.resolve("made"));
+        assertEquals(
+                List.of("auth-world", "consensus-single", "session-buckets", "storage-memory", "transport-selector"),
+                Distribution.list(made.plugins()).stream()
+                        .map(plugin -> plugin.getFileName().toString())
+                        .toList());
+        long size = Files.size(directory.resolve("made.tar.gz"));
+        assertTrue(size < MINIMAL_BYTES_MAX, () -> "the minimal distribution has grown to " + size + " bytes");
+        assertEquals(
+                List.of(),
+                Distribution.list(made.lib()).stream()
+                        .filter(jar -> jar.getFileName().toString().startsWith("jline"))
+                        .toList());
+        try (Server server = Server.start(made, directory.resolve("server"), settings.toArray(String[]::new));
+                Client client = Client.connect(server)) {
+            assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
+            assertLinesAreReadAtATerminal(made, server);
+        }
+    }
+
+    /** With a prompt, and a question before much is deleted, though lines cannot be edited. */
+    private void assertLinesAreReadAtATerminal(Distribution made, Server server) throws Exception {
+        StringBuilder typed = new StringBuilder("create /a\n");
+        for (int i = 0; i < 20; i++) {
+            typed.append("create /a/").append(i).append('\n');
+        }
+        Path lines = Files.writeString(directory.resolve("lines"), typed + "deleteall /a\nn\ndeleteall /a\ny\nquit\n");
+        String script = "exec \"$0\" -server \"$1\" < \"$2\"";
+        String zkCli = made.directory().resolve("bin/zkCli.sh").toString();
+        try (Running run = Running.start(
+                directory,
+                Map.of("CLIENT_JVMFLAGS", "-Dzookit.prompt=true"),
+                List.of("bash", "-c", script, zkCli, server.connectString(), lines.toString()))) {
+            assertEquals(0, run.exitCode(), run.text());
+            assertTrue(run.text().contains("(CONNECTED) 1] Created /a/0"), run.text());
+            assertTrue(run.text().contains("Go on? [y/N] Nothing was changed."), run.text());
+        }
+        try (Client client = Client.connect(server)) {
+            assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
+        }
+    }
+
+    @Test
+    void aPartThatCannotBeLeftOutIsRefused() throws Exception {
+        assertRefused(List.of("transport-netty", "-termnal"), "my.list:2", "-termnal is not an optional part");
+    }
+
+    @Test
+    void aPluginThatIsNowhereIsNamedWithItsLine() throws Exception {
+        assertRefused(List.of("transport-netty", "storage-mapbd"), "my.list:2", "no plugin storage-mapbd");
+    }
+
+    @Test
+    void aPluginThatIsListedTwiceIsRefused() throws Exception {
+        assertRefused(List.of("auth-ip", "auth-world", "auth-ip"), "my.list:3", "auth-ip is listed twice");
+    }
+
+    @Test
+    void listMissingAConfiguredPluginIsRejected() throws Exception {
+        assertRefused(SMALL, "plugin.storage=mapdb (default): no such plugin", "do not produce a working server");
+    }
+
+    @Test
+    void aDirectoryThatIsNotListedIsNotSilentlyLeftOut() throws Exception {
+        Path digest = Distribution.built().plugins().resolve("auth-digest");
+        try (Running run = assemble(SMALL, "", digest)) {
+            assertRefused(run, "auth-digest is named here but not in");
+        }
+    }
+
+    private void assertRefused(List<String> lines, String... parts) throws Exception {
+        try (Running run = assemble(lines, "")) {
+            assertRefused(run, parts);
+        }
+    }
+
+    private void assertRefused(Running run, String... parts) throws Exception {
+        assertEquals(2, run.exitCode(), run.text());
+        for (String part : parts) {
+            assertTrue(run.text().contains(part), () -> part + " is not in:\n" + run.text());
+        }
+        assertFalse(Files.exists(directory.resolve("made")), "a refused distribution was left");
+        assertFalse(Files.exists(directory.resolve("made.unfinished")), "a part of a distribution was left");
+    }
+
+    private Running assemble(List<String> lines, String configuration, Path... plugins) throws Exception {
+        Path list = Files.write(directory.resolve("my.list"), lines);
+        Path conf = Files.createDirectories(directory.resolve("conf"));
+        Files.writeString(conf.resolve("zoo.cfg"), "dataDir=" + directory + "\nclientPort=2181\n" + configuration);
+        List<String> command = new ArrayList<>(List.of(
+                Distribution.built().directory().resolve("bin/zkAssemble.sh").toString(),
+                "--config",
+                conf.toString(),
+                list.toString(),
+                directory.resolve("made").toString()));
+        for (Path plugin : plugins) {
+            command.add(plugin.toString());
+        }
+        return Running.start(directory, Map.of(), command);
+    }
+}

@@ -1,0 +1,160 @@
+package io.zookit.assembly.plugins;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.Ledger;
+import io.zookit.assembly.fixture.Maven;
+import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.ToolRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.NoAuthException;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds a storage on SQLite and a path policy from the release archives alone, and runs three members with them. */
+@Timeout(900)
+class ThirdPartyPluginsIT {
+    private static final int LINES_MAX = 300;
+    private static final String ALICE = "alice:secret";
+    private static final byte[] DATA = Client.bytes("confidential");
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private Distribution kit = Distribution.built();
+
+    private ToolRun tool(String... arguments) throws Exception {
+        return ToolRun.tool(kit, directory, Map.of("ZK_AUTH", "digest:" + ALICE), arguments);
+    }
+
+    private static void insertBefore(Path file, String anchor, String text) throws IOException {
+        String content = Files.readString(file);
+        int at = content.lastIndexOf(anchor);
+        Files.writeString(file, content.substring(0, at) + text + content.substring(at));
+    }
+
+    private void buildStorage(Maven maven) throws Exception {
+        tool("plugin", "new", "storage", "sqlite").expect(0);
+        Path project = directory.resolve("storage-sqlite");
+        Path sources = project.resolve("src/main/java/com/example/zookit/sqlite");
+        Files.delete(sources.resolve("FileBlobs.java"));
+        for (String name : List.of("SqliteStorage.java", "SqliteBlobs.java")) {
+            Files.copy(
+                    Path.of("src/test/resources/sqlite", name),
+                    sources.resolve(name),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+        insertBefore(project.resolve("pom.xml"), "</dependencies>", """
+                <dependency>
+                    <groupId>org.xerial</groupId>
+                    <artifactId>sqlite-jdbc</artifactId>
+                    <version>3.53.4.0</version>
+                </dependency>
+                """);
+        insertBefore(project.resolve("src/main/java/module-info.java"), "provides", "requires java.sql;\n");
+        insertBefore(
+                project.resolve("src/test/java/com/example/zookit/sqlite/SqliteFilesTest.java"),
+                "}",
+                "@Override protected boolean syncsInNativeCode() { return true; }\n");
+        String built = maven.run(0, project, "verify");
+        assertTrue(built.contains("NOT TESTED: power loss of the storage sqlite"), built);
+        install(project);
+    }
+
+    private void install(Path project) throws Exception {
+        long lines = 0;
+        try (Stream<Path> files = Files.walk(project.resolve("src/main"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines += Files.readAllLines(file).size();
+            }
+        }
+        assertTrue(lines <= LINES_MAX, project + " has " + lines + " lines");
+        tool("plugin", "install", project.toString()).expect(0);
+    }
+
+    private static Client alice(Member member) throws Exception {
+        Client client = member.connect();
+        client.zk().addAuthInfo("digest", Client.bytes(ALICE));
+        return client;
+    }
+
+    private static void assertOnlyAliceReads(Member member) throws Exception {
+        try (Client alice = alice(member);
+                Client other = member.connect()) {
+            alice.zk().create("/a/barrier-", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+            assertArrayEquals(DATA, alice.zk().getData("/a/b", false, null));
+            assertThrows(NoAuthException.class, () -> other.zk().getData("/a/b", false, null));
+            assertThrows(NoAuthException.class, () -> other.zk().delete("/a/b", -1));
+        }
+    }
+
+    @Test
+    void threeMembersRunThemThroughALeaderKillAPurgeAndAnUndelete() throws Exception {
+        kit = Distribution.built().copyTo(directory.resolve("kit"));
+        Maven maven = Maven.withOurs(directory.resolve("repository"));
+        buildStorage(maven);
+        tool("plugin", "new", "authorization", "teams").expect(0);
+        maven.run(0, directory.resolve("authorization-teams"), "package", "-Dmaven.test.skip");
+        install(directory.resolve("authorization-teams"));
+        Path policy = Files.writeString(
+                directory.resolve("policy.txt"),
+                "/ cdrwa world:anyone\n/a cdrwa digest:" + DigestAuthenticationProvider.generateDigest(ALICE) + "\n");
+
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
+                .with(
+                        "plugin.storage=sqlite",
+                        "plugin.authorization=teams",
+                        "authorization.teams.file=" + policy,
+                        "snapCount=200")) {
+            ensemble.members().forEach(member -> member.runs(kit));
+            Member killed = ensemble.startAll().awaitLeader();
+            try (Client alice = alice(killed)) {
+                alice.zk().create("/a", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                alice.zk().create("/a/b", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            try (Ledger ledger = Ledger.start(ensemble.connectString(), 2)) {
+                ledger.awaitMore(1_000, ensemble);
+                killed.kill();
+                ledger.awaitMore(1_000, ensemble);
+                killed.startAgain();
+                ensemble.awaitAll();
+                ledger.stop(ensemble);
+                for (Member member : ensemble.members()) {
+                    try (Client client = member.connect()) {
+                        ledger.verify(client.zk(), "member " + member.id());
+                    }
+                }
+            }
+
+            Member follower = ensemble.awaitFollower();
+            String config = follower.configuration().toString();
+            assertTrue(tool("purge", config).expect(0).text().matches("(?s).*left: snapshots \\[\\w+, \\w+, \\w+].*"));
+            assertTrue(tool("purge", config, "--reclaim").expect(0).text().matches("(?s).*left: snapshots \\[\\w+].*"));
+            try (Client alice = alice(follower)) {
+                alice.zk().delete("/a/b", -1);
+            }
+            tool("undelete", "/a/b", "--data", config, "--yes").expect(0, "1 znode");
+            follower.kill();
+            follower.startAgain();
+            ensemble.awaitAll();
+            for (Member member : ensemble.members()) {
+                assertOnlyAliceReads(member);
+            }
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.zookit.assembly.scripts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Waiting;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The archive of classes, by which the second start of an unpacked distribution is shorter than the first. */
+class ClassArchiveIT {
+    @TempDir
+    Path directory = Path.of("");
+
+    private Running run(Distribution distribution, Map<String, String> environment, String verb) {
+        return Running.start(
+                directory,
+                environment,
+                List.of(distribution.script().toString(), "--config", directory.toString(), verb));
+    }
+
+    private void assertDone(Distribution distribution, Map<String, String> environment, String verb) throws Exception {
+        try (Running done = run(distribution, environment, verb)) {
+            assertEquals(0, done.exitCode(), done::text);
+        }
+    }
+
+    @Test
+    void firstStartupCreatesTheClassArchive() throws Exception {
+        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
+        Path archive = kit.directory().resolve("classes.jsa");
+        Server.writeConfiguration(directory, Ports.free());
+
+        assertDone(kit, Map.of("ZOO_CLASS_ARCHIVE", "none"), "start");
+        assertDone(kit, Map.of(), "stop");
+        assertFalse(Files.exists(archive) || Files.exists(directory.resolve("kit/classes.jsa.busy")));
+
+        // What is set there is for the server: the second one, of which the archive is made, leaves its log and memory
+        // alone.
+        String settings =
+                "export ZOO_LOG4J_PROP=INFO,ROLLINGFILE ZOO_NOEXEC=true ZOO_LOG_FILE=" + directory + "/own.log\n";
+        Path variables = Files.writeString(directory.resolve("zookeeper-env.sh"), settings);
+        Path options = Files.writeString(directory.resolve("java.env"), "JVMFLAGS='-Xms128m -Xmx128m'\n");
+        assertDone(kit, Map.of(), "start");
+        try {
+            // A second daemon would keep a service manager from finding the main process.
+            ProcessHandle server = ProcessHandle.of(
+                            Long.parseLong(Files.readString(directory.resolve("data/zookeeper_server.pid"))))
+                    .orElseThrow();
+            assertTrue(server.children().findAny().isPresent() || Files.exists(archive));
+            Waiting.until(
+                    () -> Files.exists(archive) && !Files.exists(directory.resolve("kit/classes.jsa.busy")),
+                    () -> archive + " is there, and the process that makes it has ended");
+        } finally {
+            assertDone(kit, Map.of(), "stop");
+        }
+        assertFalse(Files.exists(directory.resolve("kit/classes.jsa.new")));
+        try (var lines = Files.lines(directory.resolve("own.log"))) {
+            assertEquals(1, lines.filter(line -> line.contains("ready: ")).count());
+        }
+        Files.delete(variables);
+        Files.delete(options);
+
+        // Java says nothing when it passes an archive over: what counts is where the classes came from.
+        assertTrue(Files.exists(kit.directory().resolve("client-classes.jsa")));
+        Path loadedByClient = directory.resolve("loaded-by-client");
+        try (Running client = Running.start(
+                directory,
+                Map.of("CLIENT_JVMFLAGS", "-Xlog:class+load:file=" + loadedByClient),
+                List.of(
+                        kit.directory().resolve("bin/zkCli.sh").toString(),
+                        "-server",
+                        "127.0.0.1:" + Ports.free(),
+                        "history"))) {
+            assertEquals(0, client.exitCode(), client::text);
+        }
+        assertArchived(loadedByClient, "io.zookit.");
+        Path loadedByTool = directory.resolve("loaded-by-tool");
+        try (Running tool = Running.start(
+                directory,
+                Map.of("CLIENT_JVMFLAGS", "-Xlog:class+load:file=" + loadedByTool),
+                List.of(kit.directory().resolve("bin/zkTool.sh").toString(), "status", "--help"))) {
+            assertEquals(0, tool.exitCode(), tool::text);
+        }
+        assertArchived(loadedByTool, "picocli.CommandLine ");
+        Path loaded = directory.resolve("loaded");
+        try (Running server = run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
+            server.awaitLine(Server.READY);
+        }
+        assertArchived(loaded, "io.zookit.server.ZookitServer ");
+        assertArchived(loaded, "io.netty.channel.DefaultChannelPipeline ");
+
+        Path loadedByMember = directory.resolve("loaded-by-member");
+        Path data = Files.createDirectory(directory.resolve("member"));
+        Files.writeString(data.resolve("myid"), "1");
+        Files.write(
+                directory.resolve("zoo.cfg"),
+                List.of(
+                        "dataDir=" + data,
+                        "clientPort=" + Ports.free(),
+                        "admin.enableServer=false",
+                        "standaloneEnabled=false",
+                        "initLimit=10",
+                        "syncLimit=5",
+                        "server.1=127.0.0.1:" + Ports.free() + ":" + Ports.free()));
+        try (Running member =
+                run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loadedByMember), "start-foreground")) {
+            member.awaitLine("leader in epoch");
+        }
+        assertArchived(loadedByMember, "io.zookit.zab.ZabNode ");
+
+        // In a copy, the archived classes would keep their old location, and Logback's sealed packages would fail to
+        // load.
+        Distribution copy = kit.copyTo(directory.resolve("copy"));
+        Files.copy(archive, copy.directory().resolve("classes.jsa"), StandardCopyOption.REPLACE_EXISTING);
+        assertFalse(usesArchive(copy));
+
+        // The JVM would reject an outdated archive and then run without the JDK's default archive too.
+        assertTrue(usesArchive(kit));
+        Path jar;
+        try (var jars = Files.list(kit.directory().resolve("lib"))) {
+            jar = jars.findFirst().orElseThrow();
+        }
+        Files.setLastModifiedTime(
+                jar,
+                FileTime.from(Files.getLastModifiedTime(archive).toInstant().plusSeconds(10)));
+        assertFalse(usesArchive(kit));
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+        assertTrue(usesArchive(kit));
+        Files.delete(archive);
+        Files.writeString(
+                archive,
+                "OpenJDK 64-Bit Server VM (11.0.2+9)\narchive of %1$s/lib and %1$s/plugins\n"
+                        .formatted(kit.directory().toRealPath()));
+        assertFalse(usesArchive(kit));
+    }
+
+    private boolean usesArchive(Distribution kit) throws Exception {
+        try (Running command = run(kit, Map.of(), "print-cmd")) {
+            assertEquals(0, command.exitCode(), command::text);
+            return command.text().contains("SharedArchiveFile");
+        }
+    }
+
+    private static void assertArchived(Path loaded, String name) throws Exception {
+        try (var lines = Files.lines(loaded)) {
+            assertTrue(lines.anyMatch(line -> line.contains(" " + name) && line.contains("shared objects file")));
+        }
+    }
+}

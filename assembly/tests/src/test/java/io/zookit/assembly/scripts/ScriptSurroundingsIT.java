@@ -1,0 +1,197 @@
+package io.zookit.assembly.scripts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Running;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts with what an operator has around them: variables, links, files saved on another system, and a user with few rights. */
+class ScriptSurroundingsIT {
+    private final Distribution distribution = Distribution.built();
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private String configure(String... lines) throws Exception {
+        return Files.write(directory.resolve("zoo.cfg"), List.of(lines)).toString();
+    }
+
+    private static String run(int exitCode, Path from, Map<String, String> environment, List<String> words)
+            throws Exception {
+        try (Running run = Running.start(from, environment, words)) {
+            assertEquals(exitCode, run.exitCode(), run::text);
+            return run.text();
+        }
+    }
+
+    /** The shell goes by this variable before the working directory, and prints where it went. */
+    @Test
+    void anExportedCdpathLeadsNowhereElse() throws Exception {
+        Files.createDirectories(directory.resolve("home/bin"));
+        String command = run(
+                0,
+                distribution.directory(),
+                Map.of("CDPATH", directory.resolve("home").toString()),
+                List.of("bin/zkServer.sh", "print-cmd", configure("dataDir=data")));
+        assertTrue(command.contains("--module-path " + distribution.lib()), command);
+    }
+
+    @Test
+    void everyScriptPrintsItsUsageWithoutSideEffects() throws Exception {
+        List<Path> scripts;
+        try (Stream<Path> files = Files.list(distribution.directory().resolve("bin"))) {
+            scripts = files.filter(file -> file.getFileName().toString().matches("zk(?!Env|Folders).*\\.sh"))
+                    .toList();
+        }
+        assertTrue(scripts.size() > 10, scripts::toString);
+        for (Path script : scripts) {
+            String help = run(0, directory, Map.of(), List.of(script.toString(), "--help"));
+            assertTrue(help.startsWith("Usage: "), () -> script + ": " + help);
+        }
+        try (Stream<Path> created = Files.list(directory)) {
+            assertEquals(List.of(), created.toList());
+        }
+    }
+
+    @Test
+    void shellAcceptsTheUsersCollector() throws Exception {
+        List<String> command = List.of(
+                distribution.directory().resolve("bin/zkCli.sh").toString(),
+                "-server",
+                "127.0.0.1:" + Ports.free(),
+                "history");
+        for (String variable : List.of("JVMFLAGS", "CLIENT_JVMFLAGS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            String output = run(0, directory, Map.of(variable, "-XX:+UseG1GC -Xlog:gc"), command);
+            assertTrue(output.contains("Using G1"), output);
+        }
+        assertTrue(run(0, directory, Map.of("JVMFLAGS", "-Xlog:gc"), command).contains("Using Serial"));
+    }
+
+    /** Published health probes source the file and run one of ZooKeeper's main classes. */
+    @Test
+    void sourcedEnvironmentSetsTheClassPath() throws Exception {
+        String probe = ". bin/zkEnv.sh; \"$JAVA\" -cp \"$CLASSPATH\" org.apache.zookeeper.client.FourLetterWordMain";
+        for (Map<String, String> environment : List.of(Map.<String, String>of(), Map.of("ZOOBINDIR", "bin/"))) {
+            String output = run(0, distribution.directory(), environment, List.of("bash", "-c", probe));
+            assertTrue(output.startsWith("Usage: FourLetterWordMain"), output);
+        }
+        String wrapper = ". bin/zkEnv.sh; export CLASSPATH; bin/zkServer.sh print-cmd " + configure("dataDir=data");
+        String command =
+                run(0, distribution.directory(), Map.of("CLASSPATH", "/encoder.jar"), List.of("bash", "-c", wrapper));
+        assertTrue(command.contains("--class-path /encoder.jar "), command);
+    }
+
+    @Test
+    void everyScriptWorksByALink() throws Exception {
+        Path link = Files.createSymbolicLink(
+                directory.resolve("zkAssemble.sh"), distribution.directory().resolve("bin/zkAssemble.sh"));
+        String output = run(2, directory, Map.of(), List.of(link.toString()));
+        assertTrue(output.startsWith("Usage: "), output);
+    }
+
+    /** Without this a directory for the log would end with a CR, and the number of the server would be none. */
+    @Test
+    void filesWithWindowsLineEndingsAreParsedTheSame() throws Exception {
+        String configuration = configure(
+                "dataDir=" + directory + "\r",
+                "initLimit=5\r",
+                "syncLimit=5\r",
+                "server.1=127.0.0.1:2888:3888;127.0.0.1:7\r",
+                "server.2=127.0.0.1:2889:3889;127.0.0.1:9\r");
+        Files.writeString(directory.resolve("myid"), "2\r\n");
+        Files.writeString(
+                directory.resolve("java.env"), "# for Java\r\n\r\nexport ZOO_LOG_DIR=" + directory + "/logs\r\n");
+        List<String> script = List.of(distribution.script().toString(), "--config", directory.toString());
+        List<String> status = new ArrayList<>(script);
+        status.add("status");
+        String output = run(1, directory, Map.of(), status);
+        assertTrue(output.contains("Using config: " + configuration), output);
+        assertTrue(output.contains("Client port found: 9. Client address: 127.0.0.1."), output);
+        List<String> printed = new ArrayList<>(script);
+        printed.add("print-cmd");
+        String command = run(0, directory, Map.of(), printed);
+        assertTrue(command.contains("-Dzookeeper.log.dir=" + directory + "/logs "), command);
+    }
+
+    @Test
+    void inaccessibleDataDirectoryIsNotReportedAsAStoppedServer() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs two users");
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to stop being root");
+        Path data = Files.createDirectories(directory.resolve("private/data"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(data.getParent(), PosixFilePermissions.fromString("rwx------"));
+        String output = run(
+                1,
+                directory,
+                Map.of(),
+                List.of(
+                        "/usr/bin/setpriv",
+                        "--reuid=65534",
+                        "--regid=65534",
+                        "--clear-groups",
+                        distribution.script().toString(),
+                        "stop",
+                        configure("dataDir=" + data)));
+        assertTrue(output.contains("this user has no permission to search " + data.getParent()), output);
+    }
+
+    /** The server reads the file as properties, and so would have its pid file elsewhere. */
+    @Test
+    void scriptParsesEscapesLikeTheServer() throws Exception {
+        String output = run(
+                0,
+                directory,
+                Map.of(),
+                List.of(
+                        distribution.script().toString(),
+                        "stop",
+                        configure("dataDir=" + directory + "/my\\ d\\u0061ta")));
+        assertTrue(output.contains("could not find file " + directory + "/my data/zookeeper_server.pid"), output);
+    }
+
+    /** The one that fails must not take the pid file of the other one along: stop would find no server. */
+    @Test
+    void oneOfTwoConcurrentStartsReportsTheOther() throws Exception {
+        String configuration = configure(
+                "dataDir=" + directory.resolve("data"), "clientPort=" + Ports.free(), "clientPortAddress=127.0.0.1");
+        String script = distribution.script().toString();
+        try (Running one = Running.start(directory, Map.of(), List.of(script, "start", configuration));
+                Running other = Running.start(directory, Map.of(), List.of(script, "start", configuration))) {
+            assertEquals(1, one.exitCode() + other.exitCode(), () -> one.text() + other.text());
+        } finally {
+            assertTrue(run(0, directory, Map.of(), List.of(script, "stop", configuration))
+                    .contains("STOPPED"));
+        }
+    }
+
+    @Test
+    void aServerWithItsDataInMemoryNeedsNoDataDirectory() throws Exception {
+        String configuration =
+                configure("plugin.storage=memory", "clientPort=" + Ports.free(), "clientPortAddress=127.0.0.1");
+        String script = distribution.script().toString();
+        Path pidFile = directory.resolve("zookeeper_server.pid");
+        try {
+            run(0, directory, Map.of(), List.of(script, "start", configuration));
+            assertTrue(Files.exists(pidFile));
+            run(0, directory, Map.of(), List.of(script, "stop", configuration));
+            assertFalse(Files.exists(pidFile));
+        } finally {
+            if (Files.exists(pidFile)) {
+                ProcessHandle.of(Long.parseLong(Files.readString(pidFile))).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+}

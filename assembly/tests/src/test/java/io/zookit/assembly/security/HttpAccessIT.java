@@ -1,0 +1,280 @@
+package io.zookit.assembly.security;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.HttpPage;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Server;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Access control and memory limits of the HTTP routes. A new route fails {@link #noRouteGivesDataToACallerWithoutRead} until it is classified. */
+class HttpAccessIT {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final String DATA = "confidential-value";
+    private static final String OWNER = "owner:password";
+    private static final byte[] NO_BODY = {};
+
+    private enum Access {
+        /** Needs no credentials, and returns neither data nor names below the top level. */
+        PUBLIC,
+        /** Needs no credentials, and lists the paths of watches, ephemerals or recent requests, but no data. */
+        PATHS,
+        /** Needs no credentials, and changes statistics; refused to other sites. */
+        RESET,
+        /** Applies the ACLs of the znodes. */
+        ACL,
+        /** Needs all permissions on the root, or an operator's credentials. */
+        ROOT
+    }
+
+    private static final Map<String, Access> ROUTES = new TreeMap<>();
+
+    static {
+        classify(Access.PUBLIC, "/", "commands console livez metrics readyz");
+        classify(
+                Access.PUBLIC,
+                "/commands/",
+                "configuration connections dirs ensemble_status environment get_trace_mask hash initial_configuration is_read_only last_snapshot"
+                        + " leader monitor observers ruok server_stats stats system_properties voting_view watch_summary zabstate");
+        classify(Access.PATHS, "/commands/", "dump top watches watches_by_path");
+        classify(
+                Access.RESET,
+                "/commands/",
+                "connection_stat_reset observer_connection_stat_reset set_trace_mask stat_reset");
+        classify(Access.ROOT, "/commands/", "restore shed_connections snapshot");
+        classify(Access.PUBLIC, "/console/api/", "charts login logout members metrics sessions status visitor");
+        classify(Access.PATHS, "/console/api/", "watches");
+        classify(Access.ACL, "/console/api/", "acl children count create delete export import search set stats znode");
+        classify(
+                Access.ROOT,
+                "/console/api/",
+                "close-session continue-close-session deletions diagnostics earlier history undelete");
+        classify(Access.ROOT, "/", "history");
+        classify(Access.ROOT, "/history/", "changes deletions range undelete znodes");
+    }
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private final int admin = Ports.free();
+    private final int metrics = Ports.free();
+
+    private static void classify(Access access, String prefix, String names) {
+        for (String name : names.split(" ")) {
+            ROUTES.put(prefix + name, access);
+        }
+    }
+
+    private static Stream<String> matches(String regex, String text) {
+        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
+    }
+
+    private static String sources(String module, String fileNames) throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
+            for (Path file : files.filter(each -> each.getFileName().toString().matches(fileNames))
+                    .toList()) {
+                text.append(Files.readString(file));
+            }
+        }
+        return text.toString();
+    }
+
+    /** The commands that the server lists, the path literals in the sources, and the cases of the console's dispatchers. */
+    private Set<String> discoverRoutes() throws IOException {
+        Set<String> routes = matches(
+                        "href=\"([^\"]+)\"", HttpPage.get(admin, "/commands").body())
+                .collect(Collectors.toCollection(TreeSet::new));
+        // The path of the index is the default of a key, so it is not in the sources below.
+        routes.add("/commands");
+        for (String module :
+                List.of("modules/lib/http", "plugins/admin", "plugins/metrics-prometheus", "plugins/console")) {
+            matches("\"(/[\\w-]+)\"", sources(module, "(?!HistoryPages).*\\.java"))
+                    .forEach(routes::add);
+        }
+        matches("PATH \\+ \"(/[\\w-]+)\"", sources("plugins/admin", "HistoryPages\\.java"))
+                .forEach(name -> routes.add("/history" + name));
+        matches("case (\"[^>]+)->", sources("plugins/console", "(QueryHandler|UpdateHandler|ConsolePages)\\.java"))
+                .flatMap(labels -> matches("\"([^\"]+)\"", labels))
+                .forEach(name -> routes.add("/console/api/" + name));
+        return routes;
+    }
+
+    private static HttpResponse<String> send(int port, String method, String target, byte[] body, String... headers)
+            throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))
+                .method(method, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+        return HTTP.send(
+                (headers.length == 0 ? request : request.headers(headers)).build(),
+                BodyHandlers.ofString(StandardCharsets.ISO_8859_1));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private HttpResponse<String> snapshot(String authorization) throws Exception {
+        return send(admin, "GET", "/commands/snapshot", NO_BODY, "Authorization", authorization);
+    }
+
+    @Test
+    void noRouteGivesDataToACallerWithoutRead() throws Exception {
+        try (Server server = Server.start(
+                        Distribution.built(),
+                        directory,
+                        "admin.serverPort=" + admin,
+                        "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
+                        "metricsProvider.httpHost=127.0.0.1",
+                        "metricsProvider.httpPort=" + metrics);
+                Client client = Client.connect(server)) {
+            assertEquals(ROUTES.keySet(), discoverRoutes(), "classify each route in this test");
+            client.zk().addAuthInfo("digest", bytes(OWNER));
+            client.zk().create("/vault", bytes(DATA), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            client.zk().create("/vault/unlisted", bytes(DATA), Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
+            client.zk().getData("/vault/unlisted", true, null);
+            client.zk().setACL("/", Ids.CREATOR_ALL_ACL, -1);
+            for (Map.Entry<String, Access> route : ROUTES.entrySet()) {
+                assertNoData(route.getKey(), route.getValue());
+                assertOtherSitesChangeNothing(route.getKey(), route.getValue());
+            }
+            assertTrue(snapshot("digest " + OWNER).body().contains(DATA), "the owner does get the data");
+            assertArrayEquals(bytes(DATA), client.zk().getData("/vault", false, null));
+        }
+    }
+
+    private void assertNoData(String route, Access access) throws Exception {
+        String target = route + "?path=/vault&version=0&values=true&text=" + DATA.substring(0, 5);
+        for (int port : List.of(admin, metrics)) {
+            for (String method : List.of("GET", "POST", "OPTIONS")) {
+                for (String caller : List.of("ip", "digest other:password")) {
+                    HttpResponse<String> response = send(
+                            port,
+                            method,
+                            target,
+                            NO_BODY,
+                            "Authorization",
+                            caller,
+                            "Origin",
+                            "http://127.0.0.1:" + port,
+                            "Sec-Fetch-Site",
+                            "same-origin");
+                    String body = response.body();
+                    String context = method + " " + route + ": " + response.statusCode() + " " + body;
+                    assertFalse(
+                            body.contains(DATA)
+                                    || body.contains(Base64.getEncoder().encodeToString(bytes(DATA))),
+                            context);
+                    assertFalse(access != Access.PATHS && body.contains("unlisted"), context);
+                    if (access == Access.ACL || access == Access.ROOT) {
+                        assertTrue(response.statusCode() >= 400 || body.contains("\"found\":[]"), context);
+                    }
+                    assertEquals(
+                            response.statusCode() == 405,
+                            response.headers().firstValue("Allow").isPresent(),
+                            context);
+                }
+            }
+        }
+    }
+
+    private void assertOtherSitesChangeNothing(String route, Access access) throws Exception {
+        if (route.startsWith("/commands/")) {
+            int status = send(
+                            admin, "GET", route, NO_BODY, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate")
+                    .statusCode();
+            assertEquals(access == Access.RESET || access == Access.ROOT ? 403 : 200, status, route);
+        }
+    }
+
+    @Test
+    void snapshotAndRestoreHonorEnforcedAuthentication() throws Exception {
+        try (Server server = Server.start(
+                Distribution.built(),
+                directory,
+                "admin.serverPort=" + admin,
+                "enforce.auth.enabled=true",
+                "enforce.auth.schemes=digest")) {
+            assertEquals(401, snapshot("ip").statusCode());
+            HttpResponse<String> taken = snapshot("digest " + OWNER);
+            assertEquals(200, taken.statusCode(), server.process()::text);
+            assertEquals(
+                    401,
+                    send(admin, "POST", "/commands/restore", bytes(taken.body()), "Authorization", "ip")
+                            .statusCode());
+        }
+    }
+
+    @Test
+    void aSmallHeapSurvivesAWrongLengthAndLongNames() throws Exception {
+        try (Server server = Server.start(
+                        Distribution.built(), directory, Map.of("ZK_SERVER_HEAP", "128"), "admin.serverPort=" + admin);
+                Client client = Client.connect(server)) {
+            // A header, no sessions and no ACLs, then the root with a corrupt data length.
+            ByteBuffer corrupt =
+                    ByteBuffer.allocate(70 << 20).put(bytes("ZKSN")).putInt(2).putLong(0);
+            corrupt.putInt(0).putInt(0).putInt(0).putInt(Integer.MAX_VALUE - 100);
+            HttpResponse<String> restore =
+                    send(admin, "POST", "/commands/restore", corrupt.array(), "Authorization", "ip");
+            assertTrue(restore.body().contains("exceeds the limit"), restore.body());
+
+            // Together the lists exceed the console's budget for one batch, so the search has to request some of them
+            // again.
+            for (int parent = 0; parent < 4; parent++) {
+                client.zk().create("/" + parent, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                for (int child = 0; child < 10; child++) {
+                    String path = "/" + parent + "/" + child + "n".repeat(250_000);
+                    client.zk().create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                }
+            }
+            assertTrue(
+                    HttpPage.get(admin, "/console/api/children?path=/0").body().contains("(250001 characters)"));
+            HttpPage page = HttpPage.get(admin, "/console/api/search?path=/&text=nnn");
+            int found = 0;
+            while (true) {
+                assertEquals(200, page.status(), page::body);
+                found += (int) matches("(\"/)", page.body()).count();
+                if (page.body().contains("\"done\":true")) {
+                    break;
+                }
+                page = HttpPage.get(admin, "/console/api/search?id=1");
+            }
+            assertEquals(40, found);
+
+            page = HttpPage.get(admin, "/console/api/export?path=/");
+            while (page.body().contains("\"done\":false")) {
+                assertTrue(page.body().length() < 2 << 20);
+                page = HttpPage.get(admin, "/console/api/export?id=1");
+            }
+            assertTrue(page.body().contains("\"exported\":45"), page::body);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.zookit.assembly.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.Running;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import org.apache.zookeeper.common.X509Util;
+import org.apache.zookeeper.server.persistence.SnapStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code zkTool.sh check-config} with the distribution's plugins. */
+@Timeout(120)
+class CheckConfigIT {
+    @TempDir
+    Path directory = Path.of("");
+
+    private String check(int exitCode, List<String> lines, String... options) throws Exception {
+        List<String> all = new ArrayList<>(List.of("dataDir=" + directory.resolve("data")));
+        all.addAll(lines);
+        List<String> command = new ArrayList<>(List.of(
+                Distribution.built().directory().resolve("bin/zkTool.sh").toString(),
+                "check-config",
+                Files.write(directory.resolve("zoo.cfg"), all).toString()));
+        command.addAll(List.of(options));
+        try (Running tool = Running.start(directory, Map.of("JVMFLAGS", "-Dzookeeper.snapCount=77"), command)) {
+            assertEquals(exitCode, tool.exitCode(), tool.text());
+            return tool.text();
+        }
+    }
+
+    @Test
+    void effectiveValuesHaveTheirOriginAndNoSecret() throws Exception {
+        String text = check(
+                0,
+                List.of("tickTime=100", "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU="),
+                "--effective");
+        for (String line : List.of(
+                "tickTime=100  # zoo.cfg:2",
+                "minSessionTimeout=200  # default",
+                "snapCount=77  # -Dzookeeper.snapCount",
+                "plugin.storage=mapdb  # default",
+                "admin.serverPort=8080  # default",
+                "DigestAuthenticationProvider.superDigest=***  # zoo.cfg:3")) {
+            assertTrue(text.lines().anyMatch(line::equals), line + " in\n" + text);
+        }
+        assertFalse(text.contains("InIHSb7"), text);
+    }
+
+    @Test
+    void aCertificateThatTheOtherMembersWillRejectIsFound() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("myid"), "1");
+        Keys keys = new Keys(directory.resolve("keys"));
+        List<String> lines = new ArrayList<>(List.of(keys.linesForMembers(keys.issue("member"))));
+        lines.addAll(List.of("sslQuorum=true", "initLimit=5", "syncLimit=2", "standaloneEnabled=false"));
+        lines.add("server.1=zk1:2888:3888");
+        String text = check(1, lines);
+        assertTrue(text.contains("is for localhost, 127.0.0.1, but this server's line names zk1"), text);
+        lines.set(lines.size() - 1, "server.1=localhost:2888:3888");
+        check(0, lines);
+    }
+
+    @Test
+    void upgradeStepsDependOnTheOldBuild() throws Exception {
+        List<String> lines = List.of("skipACL=true");
+        String text = check(0, lines, "--upgrade-from", "1");
+        assertTrue(text.contains("UPGRADE build 2, skipACL: "), text);
+        assertFalse(text.contains("add --upgrade-from"), text);
+        text = check(0, lines);
+        assertTrue(text.contains("add --upgrade-from"), text);
+        text = check(
+                0, lines, "--upgrade-from", Distribution.built().directory().toString());
+        assertFalse(text.contains("UPGRADE"), text);
+        text = check(2, lines, "--upgrade-from", directory.toString());
+        assertTrue(text.contains("neither the directory of a Zookit installation"), text);
+    }
+
+    @Test
+    void anInvalidJaasFileIsFound() throws Exception {
+        Path jaas = Files.writeString(directory.resolve("jaas.conf"), "Server { missing.Flag };");
+        String text = check(2, List.of("java.security.auth.login.config=" + jaas));
+        assertTrue(text.contains("is not a valid JAAS file"), text);
+    }
+
+    /** Opening a storage would truncate the write that the running server has in progress. */
+    @Test
+    void theFilesOfARunningServerAreNotOpened() throws Exception {
+        Path log = Files.createDirectories(directory.resolve("data/version-2")).resolve("log.1");
+        Files.writeString(log, "ZK");
+        Files.createFile(
+                Files.createDirectories(directory.resolve("data/mapdb-1")).resolve("log.1"));
+        try (ServerSocket running = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String text = check(
+                    0,
+                    List.of(
+                            "plugin.storage=files",
+                            "clientPortAddress=" + running.getInetAddress().getHostAddress(),
+                            "clientPort=" + running.getLocalPort()));
+            assertTrue(text.contains("They were not compared"), text);
+        }
+        assertEquals("ZK", Files.readString(log));
+    }
+
+    /** The addresses in 192.0.2.0/24 are reserved for documentation. The check only tries to bind them. */
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.1, , 2, 192.0.2.1 cannot be bound",
+        "192.0.2.1, quorumListenOnAllIPs=true, 0, would start",
+        "0.0.0.0, , 0, would start",
+        "0.0.0.0, clientPortAddress=192.0.2.1, 2, client address 192.0.2.1 cannot be bound",
+        "localhost, , 0, localhost resolves to the loopback address"
+    })
+    void theOwnAddressMustBeUsable(String host, String setting, int exitCode, String message) throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("myid"), "1");
+        String text = check(
+                exitCode,
+                List.of(
+                        "clientPort=2181",
+                        "initLimit=5",
+                        "syncLimit=2",
+                        setting == null ? "" : setting,
+                        "server.1=" + host + ":2888:3888",
+                        "server.2=192.0.2.2:2888:3888",
+                        "server.3=192.0.2.3:2888:3888"));
+        assertTrue(text.contains(message), text);
+        assertEquals(host.equals("localhost"), text.contains("resolves to the loopback"), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SNAPPY, Want, TLS", "gzip, '', tlsv1.2", "CHECKED, NONE, SSL"})
+    void wordsThatApacheAcceptsAreAccepted(String compression, String clientAuth, String protocol) throws Exception {
+        // Apache ZooKeeper parses the values with these calls.
+        boolean compressed = SnapStream.StreamMode.fromString(compression) != SnapStream.StreamMode.CHECKED;
+        X509Util.ClientAuth.fromPropertyValue(clientAuth);
+        SSLContext.getInstance(protocol);
+
+        Keys keys = new Keys(directory.resolve("keys"));
+        Path secret = keys.secret("server", keys.issue("server"));
+        String text = check(
+                0,
+                List.of(
+                        "plugin.storage=files",
+                        "snapshot.compression.method=" + compression,
+                        "secureClientPort=2281",
+                        "ssl.keyStore.location=" + secret,
+                        "ssl.trustStore.location=" + secret,
+                        "ssl.handshakeDetectionTimeoutMillis=0",
+                        "ssl.clientAuth=" + clientAuth,
+                        "ssl.protocol=" + protocol));
+        assertEquals(!compressed, text.contains("snapshots are not compressed"), text);
+    }
+}

@@ -1,0 +1,107 @@
+package io.zookit.assembly.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.assembly.fixture.Client;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zookeeper.AsyncCallback.MultiCallback;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * Writes numbered transactions, one after the other, each of which changes znodes in several places of a tree. After each there is exactly one
+ * tree that is right, so that a copy shows whether it has half of a transaction, or a later one without an earlier one.
+ */
+final class OrderedWriter {
+    private static final int WINDOW = 32;
+    /** So many pairs of znodes are written in turn. */
+    private static final int PAIRS = 200;
+    /** So many of the znodes that each transaction creates are there at a time. */
+    private static final int KEPT = 500;
+
+    private final ZooKeeper client;
+    private final AtomicLong acknowledged = new AtomicLong();
+    private long sent;
+    private boolean stopped;
+
+    private OrderedWriter(ZooKeeper client) {
+        this.client = client;
+    }
+
+    /** Creates what is written to, and starts to write; each answer sends the next transaction. */
+    static OrderedWriter start(ZooKeeper client) throws Exception {
+        for (String parent : List.of("/a-left", "/m-log", "/z-right")) {
+            create(client, parent);
+        }
+        create(client, "/last");
+        for (int i = 0; i < PAIRS; i++) {
+            create(client, "/a-left/" + i);
+            create(client, "/z-right/" + i);
+        }
+        OrderedWriter writer = new OrderedWriter(client);
+        for (int i = 0; i < WINDOW; i++) {
+            writer.next();
+        }
+        return writer;
+    }
+
+    private static void create(ZooKeeper client, String path) throws Exception {
+        client.create(path, Client.bytes("0"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private synchronized void next() {
+        if (stopped) {
+            return;
+        }
+        long number = ++sent;
+        byte[] text = Client.bytes(Long.toString(number));
+        List<Op> changes = new ArrayList<>(List.of(
+                Op.setData("/z-right/" + number % PAIRS, text, -1),
+                Op.create("/m-log/" + number, text, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                Op.setData("/last", text, -1),
+                Op.setData("/a-left/" + number % PAIRS, text, -1)));
+        if (number > KEPT) {
+            changes.add(Op.delete("/m-log/" + (number - KEPT), -1));
+        }
+        MultiCallback answered = (code, path, context, results) -> {
+            if (code == Code.OK.intValue()) {
+                acknowledged.incrementAndGet();
+                next();
+            }
+        };
+        client.multi(changes, answered, null);
+    }
+
+    synchronized void stop() {
+        stopped = true;
+    }
+
+    long acknowledged() {
+        return acknowledged.get();
+    }
+
+    /** Checks a copy, given as data by path, and returns the transaction after which it was right. */
+    static long check(Map<String, String> copy) {
+        long last = Long.parseLong(copy.get("/last"));
+        Map<String, String> expected = new TreeMap<>();
+        for (long number = Math.max(1, last - KEPT + 1); number <= last; number++) {
+            expected.put("/m-log/" + number, Long.toString(number));
+        }
+        for (int i = 0; i < PAIRS; i++) {
+            long newest = Math.max(0, last - Math.floorMod(last - i, PAIRS));
+            expected.put("/a-left/" + i, Long.toString(newest));
+            expected.put("/z-right/" + i, Long.toString(newest));
+        }
+        Map<String, String> found = new TreeMap<>(copy);
+        found.keySet().removeIf(path -> !path.matches("/(a-left|m-log|z-right)/.*"));
+        assertEquals(expected, found, () -> "after transaction " + last);
+        return last;
+    }
+}

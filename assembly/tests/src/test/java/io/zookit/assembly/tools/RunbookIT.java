@@ -1,0 +1,402 @@
+package io.zookit.assembly.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SlowDisk;
+import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.Waiting;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Causes each incident of {@code docs/runbook.md} in a {@link ProductionEnsemble}, and resolves it with the commands of
+ * that page. Also runs the routine procedures of the manual. An application keeps writing.
+ */
+@Timeout(1_500)
+class RunbookIT {
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private Manual manual;
+    private ProductionEnsemble ensemble;
+    private String statusCommand;
+
+    private LiveApplication live;
+
+    @Test
+    void theCommandsResolveEveryIncident() throws Exception {
+        manual = new Manual();
+        statusCommand = manual.next("Runbook");
+        ensemble = new ProductionEnsemble(directory);
+        ensemble.start();
+        live = new LiveApplication(ensemble.connect(ensemble.servers()), "/live");
+
+        credentials();
+        live.assertUnharmed();
+        maintenance();
+        backup();
+        migrationAndUpgrade();
+        live.assertUnharmed();
+        leaderLost();
+        live.assertUnharmed();
+        quorumLost();
+        diskFull();
+        live.assertUnharmed();
+        heapFull();
+        live.assertUnharmed();
+        dataDeleted();
+        live.assertUnharmed();
+        digestMismatch();
+        live.assertUnharmed();
+
+        certificateExpired();
+        live.assertUnharmed();
+        majorityLost();
+        splitBrain();
+        membership();
+        majorityLostWithoutReconfiguration();
+        manual.assertRunbookWasRun(DiagnosticsIT.SECTIONS);
+    }
+
+    private void credentials() throws Exception {
+        ensemble.shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
+        ensemble.await("env -u ZK_AUTH zkTool.sh status $SERVERS", 3, "The membership could not be read");
+        String define = manual.next("Credentials");
+        String restart = manual.next("Credentials");
+        for (int id : ProductionEnsemble.IDS) {
+            ensemble.runAsOwner(define, id);
+            run(restart, id);
+            awaitStatus(0, "HEALTHY");
+        }
+        ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
+                + DigestAuthenticationProvider.generateDigest("super:secret"));
+    }
+
+    private void maintenance() throws Exception {
+        run(manual.command("maintenance", "drain zk1"), 1).expect(0, "is drained");
+        run(manual.command("maintenance", "drain --undo"), 1).expect(0, "accepts clients again");
+        run(manual.command("maintenance", "server 2 becomes"), 1);
+        run(manual.command("maintenance", "least lag"), 1);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void backup() throws Exception {
+        create("/app", 1);
+        run(manual.command("backup", "backup"), 1);
+        run(manual.command("backup", "verify"), 1);
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            client.zk().setData("/app", Client.bytes("newer"), -1);
+            long mistake =
+                    client.zk().setData("/app", Client.bytes("wrong"), -1).getMzxid();
+            run("zkTool.sh recover /app --data $CONFIG --yes --before 0x" + Long.toHexString(mistake), 1);
+            assertEquals("newer", Client.text(client.zk().getData("/app", false, null)));
+            client.zk().delete("/app/0", -1);
+            run(manual.command("backup", "--overwrite"), 1);
+            assertNotNull(client.zk().exists("/app/0", false));
+            run(manual.command("backup", "for inspection"), 1);
+            assertNotNull(client.zk().exists("/old/app/0", false));
+            // Replaces ssh with a function that runs the command locally.
+            String ssh = "ssh() { shift; sh -c \"$*\"; }; set -o pipefail; ";
+            run(ssh + manual.command("backup", "| ssh"), 1);
+            client.zk().delete("/app/0", -1);
+            client.zk().delete("/app", -1);
+            run(manual.command("backup", "one subtree"), 1);
+            assertNotNull(client.zk().exists("/app/0", false));
+        }
+    }
+
+    private void migrationAndUpgrade() throws Exception {
+        String plan = run("zkTool.sh takeover --back $SERVERS", 2)
+                .expect(0, "Nothing was changed")
+                .text();
+        assertFalse(plan.contains("does not let clients read"), plan);
+        run(manual.command("upgrading", "--upgrade-from"), 2);
+        run("zkServer.sh stop $CONFIG", 2);
+        run(manual.command("migrating-from-apache", "--set-aside mapdb:"), 2);
+        run(manual.command("migrating-from-apache", "--set-aside files:"), 2);
+        run(manual.command("upgrading", "--snapshot-format"), 2);
+        run("zkServer.sh start $CONFIG", 2);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void majorityLost() throws Exception {
+        long epoch;
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            epoch = client.zk().setData("/kept", Client.bytes("last"), -1).getMzxid() >>> 32;
+            client.zk().create("/lock", null, Ids.CREATOR_ALL_ACL, CreateMode.EPHEMERAL);
+            ensemble.kill(1);
+        }
+        ensemble.select(1);
+        ensemble.shell("zkTool.sh force-quorum $CONFIG --yes").expect(1, "server 2 responds");
+        ensemble.kill(2);
+        ensemble.kill(3);
+        run("zkServer.sh start $CONFIG", 1);
+        run(manual.next("Majority lost for good"), 1).expect(0, "forms its own quorum");
+        ensemble.shell("zkTool.sh force-quorum $CONFIG").expect(1, "Nothing was changed");
+        runOnVolume(manual.next("Majority lost for good"), 1);
+        live.awaitExpiry();
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            Stat stat = client.zk().setData("/kept", Client.bytes("forced"), -1);
+            assertTrue(stat.getMzxid() >>> 32 > epoch + 1_000 && stat.getVersion() > 1_000_000, stat::toString);
+            assertNull(client.zk().exists("/lock", false));
+        }
+    }
+
+    private void splitBrain() throws Exception {
+        run("zkServer.sh start $CONFIG", 2);
+        awaitStatus(1, "Server 2 is running but has no leader");
+        run("zkServer.sh start $CONFIG", 3);
+        awaitStatus(2, "Split brain");
+        for (String commands : List.of(manual.next("Split brain"), manual.next("Split brain"))) {
+            run(commands, 2);
+            run(commands, 3);
+        }
+    }
+
+    private void membership() throws Exception {
+        for (int id : List.of(2, 3)) {
+            ensemble.set("LINE", ensemble.serverLine(id));
+            run("zkServer.sh start $CONFIG", id);
+            run(manual.command("membership", "member add"), id);
+        }
+        awaitStatus(0, "3 of 3 voters are serving");
+        run(manual.command("membership", "member remove"), 1).expect(0, "Removed server 1");
+    }
+
+    private void majorityLostWithoutReconfiguration() throws Exception {
+        for (int id : ProductionEnsemble.IDS) {
+            ensemble.kill(id);
+        }
+        ensemble.configure(2, "reconfigEnabled=false");
+        String output = ensemble.shell("zkTool.sh force-quorum $CONFIG --yes")
+                .expect(1, "run: cp")
+                .text();
+        ensemble.runAsOwner(output.replaceFirst("(?s).*run: (cp [^\n]*).*", "$1"), 2);
+        run("zkServer.sh start $CONFIG", 2);
+        try (Client client = ensemble.connect(ensemble.address(2))) {
+            assertEquals("forced", Client.text(client.zk().getData("/kept", false, null)));
+        }
+
+        // Server 1 returns with the old data, and server 3 is replaced.
+        Files.move(ensemble.volume(3), directory.resolve("old-3"));
+        ensemble.restart(2, "reconfigEnabled=false");
+        ensemble.configure(3, "reconfigEnabled=false");
+        run("mkdir -p $DATA; zkServer-initialize.sh --configfile $CONFIG --myid $ID; zkServer.sh start $CONFIG", 3);
+        awaitStatus(1, "2 of 3 voters are serving");
+        ensemble.configure(1, "reconfigEnabled=false");
+        run("zkServer.sh start $CONFIG", 1);
+        ensemble.await("grep -r 'Conflicting data' $ZOO_LOG_DIR", 0, "another history");
+        awaitStatus(1, "Server 1 is running but has no leader");
+        run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG $SERVERS; zkServer.sh start $CONFIG", 1);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void leaderLost() throws Exception {
+        int leader = (Integer)
+                ensemble.shell("zkTool.sh status --json $SERVERS").json().get("leader");
+        ensemble.kill(leader);
+        awaitStatus(1, "Server " + leader + " is down");
+        run(manual.next("Leader lost"), leader);
+        awaitStatus(0, "HEALTHY");
+        run(manual.next("Leader lost"), leader).expect(0, "to server " + leader);
+    }
+
+    private void quorumLost() throws Exception {
+        create("/kept", 1);
+        // Only what the survivor has acknowledged is certain to remain.
+        live.stop();
+        live = new LiveApplication(ensemble.connect(ensemble.address(1)), "/on-survivor");
+        live.assertUnharmed();
+        ensemble.kill(2);
+        ensemble.kill(3);
+        awaitStatus(2, "leaderless");
+        run(manual.next("Quorum lost"), 2);
+        awaitStatus(1, "2 of 3 voters are serving");
+
+        ensemble.kill(2);
+        String startEmpty = manual.next("Quorum lost");
+        for (int id : List.of(2, 3)) {
+            Files.move(ensemble.volume(id), directory.resolve("lost-" + id));
+            run(startEmpty, id);
+        }
+        awaitStatus(0, "HEALTHY");
+        try (Client client = ensemble.connect(ensemble.address(3))) {
+            assertNotNull(client.zk().exists("/kept", false));
+            live.assertStored(client);
+        }
+        // The client library ends its session by itself if an outage is long.
+        live.stop();
+        live = new LiveApplication(ensemble.connect(ensemble.servers()), "/after-outage");
+    }
+
+    private void diskFull() throws Exception {
+        String reclaim = manual.next("Disk full");
+        if (SlowDisk.isAvailable()) {
+            fillVolumeWithLog(reclaim);
+        } else {
+            System.err.println(SlowDisk.MISSING);
+            run(reclaim, 3).expect(0, "left: snapshots");
+        }
+        run(manual.next("Disk full"), 3).expect(0, "left: snapshots");
+        run(manual.next("Disk full"), 3).expect(0, "is drained");
+        run(manual.next("Disk full"), 3).expect(0, "accepts clients again");
+    }
+
+    /** Lets the log fill a volume of 32 MB: first without automatic purging, and then with it. */
+    private void fillVolumeWithLog(String reclaim) throws Exception {
+        String restart = "zkServer.sh stop $CONFIG; VOLUME_BYTES=32000000 VOLUME_DIRECTORY=$DATA/.. LD_PRELOAD="
+                + ensemble.giveToServer(SlowDisk.compile(directory, "small-volume")) + " zkServer.sh start $CONFIG";
+        String limits = "preAllocSize=1024\nlimits.freeSpaceFloorBytes=20000000";
+        ensemble.configure(3, limits, "autopurge.purgeInterval=0");
+        run(restart, 3);
+        try (Client client = ensemble.connect(ensemble.address(3))) {
+            for (int writes = 0; overwrite(client); writes++) {
+                assertTrue(writes < 64, "writes are rejected before the volume is full");
+            }
+            awaitStatus(1, "Server 3 has a full disk");
+            run(reclaim, 3).expect(0, "server 3 left: snapshots");
+            Waiting.until(() -> overwrite(client), () -> "writes resume");
+        }
+
+        ensemble.configure(3, limits);
+        run(restart, 3);
+        try (Client client = ensemble.connect(ensemble.address(3))) {
+            for (int writes = 0; writes < 70; writes++) {
+                Waiting.until(() -> overwrite(client), () -> "the server has reclaimed space");
+            }
+            client.zk().setData("/kept", null, -1);
+        }
+        ensemble.restart(3);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    /** Adds half a megabyte to the log. Returns false if the disk is full. */
+    private static boolean overwrite(Client client) throws Exception {
+        try {
+            client.zk().setData("/kept", new byte[500_000], -1);
+            return true;
+        } catch (KeeperException.APIErrorException | KeeperException.ConnectionLossException full) {
+            // A member with a full disk also closes the connection.
+            return false;
+        }
+    }
+
+    private void heapFull() throws Exception {
+        create("/big", 12);
+        ensemble.restart(3, "limits.dataBytes=1048576");
+        awaitStatus(1, "Server 3 has a heap that is too small for the data");
+        ensemble.set("ZNODE", "/big");
+        run(manual.next("Heap full"), 3).expect(0, "/big");
+        run(manual.next("Heap full"), 3);
+        awaitStatus(0, "HEALTHY");
+        ensemble.configure(3);
+        run(manual.next("Heap full"), 3);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void dataDeleted() throws Exception {
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            assertNull(client.zk().exists("/big", false));
+            run(manual.next("Data deleted"), 1).expect(0, "13 znodes /big");
+            ensemble.shell("ZK_AUTH=digest:guest:password zkTool.sh undelete $ZNODE --data $CONFIG --dry-run")
+                    .expect(1, "denied /big");
+            assertNull(client.zk().exists("/big", false));
+            run(manual.next("Data deleted"), 1);
+            assertEquals(12, client.zk().getChildren("/big", false).size());
+        }
+    }
+
+    /** Changes a znode in the log of a stopped member, and corrects the checksum. */
+    private void digestMismatch() throws Exception {
+        try (Client client = ensemble.connect(ensemble.address(3))) {
+            client.zk().setData("/kept", Client.bytes("original"), -1);
+        }
+        run("zkServer.sh stop $CONFIG", 3);
+        for (Path log : Distribution.list(ensemble.volume(3).resolve("log/version-2"))) {
+            String bytes = Files.readString(log, StandardCharsets.ISO_8859_1);
+            if (log.getFileName().toString().startsWith("log.") && bytes.contains("original")) {
+                Files.writeString(log, bytes.replace("original", "diverged"), StandardCharsets.ISO_8859_1);
+                ensemble.shell("zkTool.sh log -r -y " + log).expect(0);
+                Files.move(Path.of(log + ".fixed"), log, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        ensemble.configure(3, "repair.auto=false");
+        ensemble.shell(manual.next("Corruption")).expect(1, "does not match the last digest");
+        run("zkServer.sh start $CONFIG", 3);
+        awaitStatus(1, "Server 3 has diverged data");
+        runOnVolume(manual.next("Digest mismatch"), 3);
+        try (Client client = ensemble.connect(ensemble.address(3))) {
+            assertEquals("original", Client.text(client.zk().getData("/kept", false, null)));
+        }
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void certificateExpired() throws Exception {
+        Path expired = ensemble.expiredTls();
+        ensemble.set("TLS", expired);
+        ensemble.set("RENEWED", ensemble.tls());
+        ensemble.restart(1, "ssl.keyStore.location=" + expired);
+        awaitStatus(1, "TLS failed");
+        run(manual.next("Certificate expired"), 1).expect(0, "notAfter");
+        run(manual.next("Certificate expired"), 1);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    /** Creates a znode with children of 100 kB each, through server 1. */
+    private void create(String path, int children) throws Exception {
+        try (Client client = ensemble.connect(ensemble.address(1))) {
+            client.zk().create(path, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            for (int i = 0; i < children; i++) {
+                client.zk().create(path + "/" + i, new byte[100_000], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            }
+        }
+    }
+
+    private ToolRun run(String commands, int id) throws Exception {
+        return ensemble.run(commands, id);
+    }
+
+    /** Runs commands that set data aside. They must not replace the data directory, which may be a mount point. */
+    private void runOnVolume(String commands, int id) throws Exception {
+        Path data = ensemble.volume(id).resolve("data");
+        Object identity = Files.getAttribute(data, "fileKey");
+        run(commands, id).expect(0, "The old data is kept");
+        assertEquals(identity, Files.getAttribute(data, "fileKey"));
+        assertTrue(Distribution.list(data).stream()
+                .anyMatch(file -> file.toString().contains(".until-")));
+    }
+
+    private void awaitStatus(int exitCode, String text) throws Exception {
+        ensemble.await(statusCommand, exitCode, text);
+    }
+
+    @AfterEach
+    void killServers() throws Exception {
+        if (live != null) {
+            live.stop();
+        }
+        if (ensemble != null) {
+            ensemble.stop();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.zookit.assembly.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Waiting;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** zkCli.sh at a terminal, which the program {@code script} plays. */
+class TerminalIT {
+    private static final Path SCRIPT = Path.of("/usr/bin/script");
+    private static final int MANY = 25;
+    private static final int POLLS_BETWEEN = 100;
+    /** What a terminal is told beside the text. */
+    private static final Pattern CONTROL = Pattern.compile("\u001b(\\[[?0-9;>=]*[a-zA-Z]|[=>])");
+
+    @TempDir
+    Path directory = Path.of("");
+
+    @Test
+    void commandsAreCompletedAndLargeDeletionsNeedConfirmation() throws Exception {
+        assumeTrue(Files.isExecutable(SCRIPT), "there is no " + SCRIPT + " to play a terminal");
+        try (Server server = Server.start(Distribution.built(), directory);
+                Client client = Client.connect(server);
+                Running terminal = terminal(server)) {
+            client.zk().create("/terminal", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            for (int i = 0; i < MANY; i++) {
+                client.zk().create("/terminal/n" + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            // What is typed before the first prompt is lost, as at many programs.
+            typeUntil(terminal, "pwd\n", "/");
+            terminal.type("cd /term\t\n");
+            typeUntil(terminal, "pwd\n", "/terminal");
+            typeUntil(terminal, "stat n7\t\n", "numChildren = 0");
+
+            byte[] title = "\u001b]0;title\u0007".getBytes(StandardCharsets.UTF_8);
+            client.zk().create("/terminal/two words", title, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            typeUntil(terminal, "get tw\t\n", "\\u001b]0;title\\u0007");
+
+            terminal.type("deleteall /terminal\n");
+            typeUntil(terminal, "n\n", "Nothing was changed.");
+            assertNotNull(client.zk().exists("/terminal/n7", false));
+            terminal.type("deleteall /terminal\n");
+            terminal.type("y\n");
+            Waiting.until(
+                    () -> client.zk().exists("/terminal", false) == null, () -> "all is deleted:\n" + terminal.text());
+            terminal.type("quit\n");
+            assertEquals(0, terminal.exitCode());
+        }
+    }
+
+    private Running terminal(Server server) {
+        String zkCli = Distribution.built().directory().resolve("bin/zkCli.sh").toString();
+        return Running.start(
+                directory,
+                Map.of("TERM", "xterm", "HOME", directory.toString()),
+                List.of(
+                        SCRIPT.toString(),
+                        "-qec",
+                        "stty cols 200 rows 50; exec '" + zkCli + "' -server " + server.connectString(),
+                        "/dev/null"));
+    }
+
+    /** A prompt is no line, so nothing says when the terminal listens: what has no answer for two seconds is typed again. */
+    private static void typeUntil(Running terminal, String line, String answer) throws Exception {
+        AtomicInteger polls = new AtomicInteger();
+        Waiting.until(
+                () -> {
+                    if (polls.getAndIncrement() % POLLS_BETWEEN == 0) {
+                        terminal.type(line);
+                    }
+                    return terminal.text()
+                            .lines()
+                            .anyMatch(each ->
+                                    CONTROL.matcher(each).replaceAll("").strip().equals(answer));
+                },
+                () -> answer + " is printed:\n" + terminal.text());
+    }
+}

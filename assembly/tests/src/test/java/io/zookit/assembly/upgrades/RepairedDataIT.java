@@ -1,0 +1,108 @@
+package io.zookit.assembly.upgrades;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.faults.DamageReports;
+import io.zookit.assembly.faults.FileFault;
+import io.zookit.assembly.faults.MemberFiles;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.HttpPage;
+import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Release;
+import io.zookit.assembly.fixture.Waiting;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The last release without automatic repair opens the directories of a healthy and of a repaired member. */
+class RepairedDataIT {
+    @TempDir
+    Path directory;
+
+    private final int metricsPort = Ports.free();
+
+    /** Two voters need each other for a quorum, so both must also be able to vote. */
+    @Test
+    void directoriesSurviveADowngradeAndAnUpgrade() throws Exception {
+        Distribution release = Release.BUILD_4.distribution();
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)) {
+            Member repaired = ensemble.member(1);
+            Member healthy = ensemble.member(2);
+            ensemble.start(
+                    1,
+                    "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
+                    "metricsProvider.httpHost=127.0.0.1",
+                    "metricsProvider.httpPort=" + metricsPort);
+            ensemble.start(2, "plugin.storage=files");
+            ensemble.awaitAll();
+            Map<String, String> tree = ensemble.filled("/before", 20).assertConsistent("Before the damage");
+
+            stop(ensemble);
+            new FileFault(FileFault.Part.NEWEST_LOG, FileFault.Change.FLIP_IN_MIDDLE, 0)
+                    .apply(new MemberFiles(repaired.data(), "mapdb"), Map.of());
+            repaired.startAgain();
+            awaitReadiness(repaired, 503, "damaged");
+            assertEquals(1, dataUntrusted());
+            assertFalse(repaired.serves());
+            assertEquals(List.of(), repaired.setAside());
+
+            healthy.startAgain();
+            assertEquals(tree, ensemble.assertConsistent("After the repair"));
+            awaitReadiness(repaired, 200, "");
+            assertEquals(0, dataUntrusted());
+            DamageReports reports = new DamageReports();
+            assertTrue(reports.explain(repaired) > 0, repaired::text);
+
+            writeAndRestart(ensemble, "/repaired", release);
+            for (Member member : ensemble.members()) {
+                member.process().awaitLine("commit " + Release.BUILD_4.commit());
+            }
+            writeAndRestart(ensemble, "/downgraded", Distribution.built());
+            ensemble.members().forEach(reports::assertNoneUnexplained);
+            assertEquals(1, repaired.setAside().size());
+        }
+    }
+
+    private static void writeAndRestart(Ensemble ensemble, String root, Distribution target) throws Exception {
+        Map<String, String> tree = ensemble.filled(root, 20).assertConsistent("With " + root);
+        stop(ensemble);
+        for (Member member : ensemble.members()) {
+            member.runs(target);
+            member.startAgain();
+        }
+        assertEquals(tree, ensemble.assertConsistent("On " + target));
+        for (Member member : ensemble.members()) {
+            assertFalse(member.process().text().contains("Receiving snapshot"), member::text);
+        }
+    }
+
+    private static void stop(Ensemble ensemble) throws InterruptedException {
+        for (Member member : ensemble.members()) {
+            member.end();
+        }
+    }
+
+    private void awaitReadiness(Member member, int status, String reason) throws Exception {
+        Waiting.until(
+                () -> {
+                    HttpPage page = HttpPage.get(metricsPort, "/readyz");
+                    return page.status() == status && page.body().contains(reason);
+                },
+                () -> "/readyz returns " + status + ": " + HttpPage.get(metricsPort, "/readyz") + member.text());
+    }
+
+    private double dataUntrusted() {
+        String page = HttpPage.get(metricsPort, "/metrics").body();
+        return page.lines()
+                .filter(line -> line.startsWith("data_untrusted "))
+                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No data_untrusted in:\n" + page));
+    }
+}
