@@ -30,11 +30,11 @@ final class HistoryCommandsTest {
     @TempDir
     Path directory = Path.of("");
 
-    private RecordedLog log;
+    private LogWriter log;
 
     @BeforeEach
     void open() {
-        log = new RecordedLog("mapdb", directory);
+        log = new LogWriter(directory);
         log.write(new Txn.CreateSession(10_000));
     }
 

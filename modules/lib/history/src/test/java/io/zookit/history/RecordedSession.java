@@ -1,4 +1,4 @@
-package io.zookit.cli;
+package io.zookit.history;
 
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;

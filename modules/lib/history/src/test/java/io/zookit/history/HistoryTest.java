@@ -1,4 +1,4 @@
-package io.zookit.cli;
+package io.zookit.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,18 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.history.DeletedSubtree;
-import io.zookit.history.History;
-import io.zookit.history.HistoryFields;
-import io.zookit.history.HistoryQueries;
-import io.zookit.history.HistoryRange;
-import io.zookit.history.HistoryResponder;
-import io.zookit.history.IndexDirectory;
-import io.zookit.history.Moment;
-import io.zookit.history.PastSubtree;
-import io.zookit.history.QueryLimits;
-import io.zookit.history.RemoteHistory;
-import io.zookit.history.ZnodeChange;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
@@ -50,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The history engine on the files of both disk storages, while the storage is open. */
 @ParameterizedClass
 @ValueSource(strings = {"mapdb", "files"})
-@Tag("slow")
 final class HistoryTest {
     private static final QueryLimits LIMITS = new QueryLimits(1 << 26, "", () -> {});
 
@@ -296,6 +283,7 @@ final class HistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void aSegmentWithManyPathsIsIndexedInBatches() {
         log.create("/many", "");
         for (int i = 0; i < 300; i++) {

@@ -1,13 +1,9 @@
-package io.zookit.cli;
+package io.zookit.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.history.History;
-import io.zookit.history.HistoryRange;
-import io.zookit.history.Moment;
-import io.zookit.history.QueryLimits;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;

@@ -1,9 +1,6 @@
-package io.zookit.cli;
+package io.zookit.history;
 
 import io.zookit.config.Config;
-import io.zookit.history.History;
-import io.zookit.history.IndexDirectory;
-import io.zookit.history.QueryLimits;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;

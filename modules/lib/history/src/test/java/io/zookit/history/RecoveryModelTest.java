@@ -1,14 +1,9 @@
-package io.zookit.cli;
+package io.zookit.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.history.DeletedSubtree;
-import io.zookit.history.History;
-import io.zookit.history.Moment;
-import io.zookit.history.PastSubtree;
-import io.zookit.history.QueryLimits;
 import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.Txn;
