@@ -1,4 +1,4 @@
-package io.zookit.tck;
+package io.zookit.storage.framed;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,13 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.disk.DiskCalls;
-import io.zookit.disk.DiskFile;
-import io.zookit.disk.RealDisk;
 import io.zookit.model.Acl;
-import io.zookit.spi.PluginContext;
-import io.zookit.spi.storage.ByteStorage;
-import io.zookit.spi.storage.ByteStorageProvider;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
@@ -20,43 +14,21 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.StorageAdapters;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.zookit.storage.ExpectedLog;
+import io.zookit.storage.MemoryByteStorage;
+import io.zookit.storage.SampleSnapshot;
+import io.zookit.wire.BlockEncoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The contracts of a byte storage, and what the server's formats detect beyond them. */
-class FramedStorageTest extends ByteStorageContract {
-    private static final Path DATA = Path.of("/data");
-
-    private final SimulatedDisk disk = new SimulatedDisk();
-    private final LogRecords records = new LogRecords();
-
-    @Override
-    protected ByteStorageProvider provider() {
-        return new ByteStorageProvider() {
-            @Override
-            public String id() {
-                return "simulated";
-            }
-
-            @Override
-            public ByteStorage byteStorage(PluginContext context) {
-                return new DiskByteStorage(new RealDisk(false));
-            }
-        };
-    }
+/** The corruption that the server's formats detect, and the log across several segments. */
+class FramedStorageTest {
+    private final MemoryByteStorage bytes = new MemoryByteStorage();
+    private final ExpectedLog records = new ExpectedLog();
 
     private Storage open() {
-        Storage storage = DiskByteStorage.framed(disk);
-        storage.open();
-        return storage;
+        return bytes.openFramed();
     }
 
     private void writeThreeSegments(Storage storage) {
@@ -74,38 +46,29 @@ class FramedStorageTest extends ByteStorageContract {
         }
     }
 
-    private void flip(String name, long offset) throws IOException {
-        try (DiskFile file = disk.open(DATA.resolve(name), DiskCalls.Access.WRITE)) {
-            ByteBuffer one = ByteBuffer.allocate(1);
-            file.read(one, offset);
-            file.write(ByteBuffer.wrap(new byte[] {(byte) (one.get(0) ^ 0x10)}), offset);
-        }
-    }
-
     @Test
-    void everyChangedByteIsReportedWithItsBlob() throws IOException {
+    void everyChangedByteIsReportedWithItsBlob() {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
             storage.values().put("epoch", new byte[] {1});
-            try (SnapshotWriter writer =
-                    BlockEncodingWriter.of(storage.snapshots().write(3))) {
-                writer.node("/", null, Acl.OPEN_UNSAFE, WrittenSnapshot.stat(new Random(1)));
+            try (SnapshotWriter writer = storage.snapshots().write(3)) {
+                BlockEncoder encoder = new BlockEncoder(0, writer::block);
+                encoder.node("/", null, Acl.OPEN_UNSAFE, SampleSnapshot.STAT);
+                encoder.flush();
                 writer.end(1L);
             }
         }
-        DiskByteStorage blobs = new DiskByteStorage(disk);
-        blobs.open(DATA, DATA);
         int shutdownMarkBytes = 13;
-        for (String name : blobs.names().stream()
+        for (String name : bytes.names().stream()
                 .filter(name -> !name.endsWith("unfinishedSnapshot"))
                 .toList()) {
-            long length = blobs.length(name) - (name.equals("log.7.6") ? shutdownMarkBytes : 0);
-            for (long offset = 0; offset < length; offset++) {
-                flip(name, offset);
+            long length = bytes.length(name) - (name.equals("log.7.6") ? shutdownMarkBytes : 0);
+            for (int offset = 0; offset < length; offset++) {
+                bytes.flip(name, offset);
                 String message = assertThrows(CorruptStorageException.class, this::readEverything, name + " " + offset)
                         .getMessage();
                 assertTrue(message.contains(name.replace("value.", "value ")), message);
-                flip(name, offset);
+                bytes.flip(name, offset);
             }
         }
         readEverything();
@@ -117,9 +80,9 @@ class FramedStorageTest extends ByteStorageContract {
             writeThreeSegments(storage);
             records.write(storage.log(), 10, 11, 100);
         }
-        disk.damage(LogRecords.record(10, 100));
+        bytes.damage(ExpectedLog.body(10, 100));
         List<Long> read = new ArrayList<>();
-        try (Storage storage = DiskByteStorage.framed(disk)) {
+        try (Storage storage = bytes.framed()) {
             assertThrows(CorruptStorageException.class, storage::open);
             StorageArchive archive = storage.archive().orElseThrow();
             assertThrows(CorruptStorageException.class, () -> archive.segments().forEach(segment -> {
@@ -133,11 +96,11 @@ class FramedStorageTest extends ByteStorageContract {
     }
 
     @Test
-    void aMissingSegmentFailsOnlyTheReadersThatNeedIt() throws IOException {
+    void aMissingSegmentFailsOnlyTheReadersThatNeedIt() {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
         }
-        disk.delete(DATA.resolve("log.4.3"));
+        bytes.delete("log.4.3");
         try (Storage storage = open()) {
             records.assertReadableIn(storage.log(), 6);
             assertThrows(CorruptStorageException.class, () -> records.assertReadableIn(storage.log(), 3));
@@ -157,7 +120,7 @@ class FramedStorageTest extends ByteStorageContract {
             records.truncateAfter(storage.log(), 4);
             records.write(storage.log(), 5, 5, 77);
             assertTrue(reader.next());
-            assertArrayEquals(LogRecords.transaction(5, 77), LogRecords.bytes(reader.record()));
+            assertArrayEquals(ExpectedLog.record(5, 77), ExpectedLog.bytes(reader.record()));
             assertFalse(reader.next());
         }
     }
@@ -169,7 +132,7 @@ class FramedStorageTest extends ByteStorageContract {
                 records.append(storage.log(), zxid, 400_000);
             }
             assertEquals(0, storage.log().firstZxid());
-            records.sync(storage.log());
+            storage.log().sync();
             assertEquals(2, storage.inventory().orElseThrow().logFiles().size());
         }
         try (Storage storage = open()) {
@@ -178,29 +141,16 @@ class FramedStorageTest extends ByteStorageContract {
     }
 
     @Test
-    void aChangedLogDirectoryIsAConfigurationErrorAndNoDamage() throws IOException {
-        Path data = directory.resolve("data");
-        try (Storage storage = PluginUnderTest.create(provider(), Map.of(), data, directory.resolve("log"))) {
-            storage.open();
-            assertTrue(StorageAdapters.isInUse(data));
-        }
-        assertFalse(StorageAdapters.isInUse(data));
-        try (Storage storage = PluginUnderTest.create(provider(), Map.of(), data, directory.resolve("typo"))) {
-            assertEquals(
-                    StorageException.class,
-                    assertThrows(StorageException.class, storage::open).getClass());
-        }
-        assertFalse(Files.exists(directory.resolve("typo")));
-    }
-
-    @Test
-    void filesOfAnotherFormatAreRefused() throws IOException {
+    void filesOfAnotherFormatAreRefused() {
         open().close();
         for (String name : List.of("log.0000000000000001", "snapshot.0000000000000001")) {
-            disk.open(DATA.resolve(name), DiskCalls.Access.CREATE).close();
+            bytes.append(name, 0, new byte[0]);
             String message = assertThrows(StorageException.class, this::open).getMessage();
-            assertTrue(message.startsWith(name + " in " + DATA + " was not written by this storage"), message);
-            disk.delete(DATA.resolve(name));
+            assertTrue(
+                    message.startsWith(
+                            name + " in " + MemoryByteStorage.DIRECTORY + " was not written by this storage"),
+                    message);
+            bytes.delete(name);
         }
     }
 }

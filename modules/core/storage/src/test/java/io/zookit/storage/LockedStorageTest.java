@@ -1,0 +1,55 @@
+package io.zookit.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LockedStorageTest {
+    @TempDir
+    Path directory;
+
+    private final MemoryProvider provider = new MemoryProvider("journal");
+
+    @Test
+    void aChangedLogDirectoryIsAConfigurationErrorAndNoDamage() throws IOException {
+        Path data = directory.resolve("data");
+        try (Storage storage = provider.storage(data, directory.resolve("log"))) {
+            storage.open();
+            assertTrue(StorageAdapters.isInUse(data));
+        }
+        assertFalse(StorageAdapters.isInUse(data));
+        try (Storage storage = provider.storage(data, directory.resolve("typo"))) {
+            assertEquals(
+                    StorageException.class,
+                    assertThrows(StorageException.class, storage::open).getClass());
+            assertFalse(provider.bytes().isOpen(), "the plugin might create the directory");
+        }
+        assertFalse(Files.exists(directory.resolve("typo")));
+    }
+
+    @Test
+    void aSecondServerIsRefusedUntilTheFirstHasStopped() {
+        MemoryProvider other = new MemoryProvider("journal");
+        try (Storage first = provider.storage(directory, directory);
+                Storage second = other.storage(directory, directory)) {
+            first.open();
+            String message = assertThrows(StorageException.class, second::open).getMessage();
+            assertTrue(message.contains("is in use by another server"), message);
+            assertFalse(other.bytes().isOpen());
+        }
+        assertFalse(provider.bytes().isOpen());
+        try (Storage second = other.storage(directory, directory)) {
+            second.open();
+            assertTrue(other.bytes().isOpen());
+        }
+    }
+}

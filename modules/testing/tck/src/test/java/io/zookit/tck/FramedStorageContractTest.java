@@ -1,0 +1,24 @@
+package io.zookit.tck;
+
+import io.zookit.disk.RealDisk;
+import io.zookit.spi.PluginContext;
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.ByteStorageProvider;
+
+/** The server's formats for a byte storage fulfill the storage contracts. */
+class FramedStorageContractTest extends ByteStorageContract {
+    @Override
+    protected ByteStorageProvider provider() {
+        return new ByteStorageProvider() {
+            @Override
+            public String id() {
+                return "simulated";
+            }
+
+            @Override
+            public ByteStorage byteStorage(PluginContext context) {
+                return new DiskByteStorage(new RealDisk(false));
+            }
+        };
+    }
+}
