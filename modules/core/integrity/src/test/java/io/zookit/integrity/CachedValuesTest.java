@@ -1,0 +1,62 @@
+package io.zookit.integrity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CachedValuesTest {
+    private final MemoryStorage stored = new MemoryStorage();
+    private final CachedValues values = new CachedValues(stored, Set.of("ignored"));
+
+    @Test
+    void corruptMissingAndOutdatedValuesAreServedFromMemoryAndRewritten() {
+        for (String name : List.of("corrupt", "intact", "missing", "outdated")) {
+            stored.putText(name, "current");
+            assertEquals("current", values.text(name));
+        }
+        stored.corrupt("corrupt");
+        stored.values.remove("missing");
+        stored.putText("outdated", "earlier");
+
+        assertEquals("current", values.text("corrupt"));
+        assertEquals(List.of("corrupt", "missing", "outdated"), values.rewriteDamaged());
+        assertEquals("current", stored.text("outdated"));
+        assertEquals(List.of(), values.rewriteDamaged());
+    }
+
+    @Test
+    void anIgnoredValueIsAbsentUntilItIsWritten() {
+        stored.corrupt("ignored");
+        assertNull(values.get("ignored"));
+        values.put("ignored", "new".getBytes(UTF_8));
+        assertEquals("new", values.text("ignored"));
+    }
+
+    @Test
+    void callersCannotChangeTheCachedBytes() {
+        byte[] written = {1};
+        values.put("name", written);
+        written[0] = 2;
+        values.get("name")[0] = 3;
+        assertArrayEquals(new byte[] {1}, values.get("name"));
+    }
+
+    @Test
+    void theMembershipIsWrittenTwice() {
+        values.put(StoredValues.MEMBERSHIP, "members".getBytes(UTF_8));
+        assertEquals("members", stored.text(StoredValues.MEMBERSHIP_COPY));
+    }
+
+    @Test
+    void aSnapshotFormatThatThePluginChangesIsNotReverted() {
+        values.put(StoredValues.SNAPSHOT_FORMAT, "records".getBytes(UTF_8));
+        stored.putText(StoredValues.SNAPSHOT_FORMAT, "blocks");
+        assertEquals(List.of(), values.rewriteDamaged());
+        assertEquals("blocks", values.text(StoredValues.SNAPSHOT_FORMAT));
+    }
+}

@@ -1,0 +1,60 @@
+package io.zookit.integrity;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.zookit.spi.storage.Storage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A site whose data is set aside by starting another {@link MemoryStorage}. */
+final class MemorySite implements StorageSite {
+    static final List<Path> OLD_FILES = List.of(Path.of("old"));
+
+    MemoryStorage current = new MemoryStorage();
+    boolean atRepairLimit;
+
+    /** The kept values of a repair that has not been finished. */
+    Map<String, byte[]> unfinished;
+
+    /** Opens the current storage as a server does at startup. */
+    DataRepair open(IntegrityOptions options) {
+        DataRepair repair = new DataRepair(current, this, options);
+        repair.open();
+        return repair;
+    }
+
+    @Override
+    public Storage newStorage() {
+        return current;
+    }
+
+    @Override
+    public boolean isAtRepairLimit() {
+        return atRepairLimit;
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<Path> setAside(Map<String, byte[]> keptValues) {
+        assertFalse(current.open, "the files of an open storage cannot be moved");
+        unfinished = keptValues;
+        current = new MemoryStorage();
+        return OLD_FILES;
+    }
+
+    @Override
+    public Optional<Map<String, byte[]>> resumeSetAside() {
+        return Optional.ofNullable(unfinished);
+    }
+
+    @Override
+    public void finishSetAside() {
+        unfinished = null;
+    }
+}

@@ -1,0 +1,116 @@
+package io.zookit.integrity;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.StorageException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StateReaderTest {
+    private final MemoryStorage storage = new MemoryStorage();
+    private final List<StorageException> skipped = new ArrayList<>();
+    private final List<Long> replayed = new ArrayList<>();
+
+    private long recover() {
+        skipped.clear();
+        replayed.clear();
+        StateReader reader = new StateReader(storage, skipped::add);
+        reader.loadSnapshot(zxid -> {
+            storage.read(zxid, SnapshotSink.discarding(() -> {}));
+            return zxid;
+        });
+        return reader.replay((zxid, record) -> replayed.add(zxid));
+    }
+
+    private void assertMissing(String problem) {
+        String message =
+                assertThrows(CorruptStorageException.class, this::recover).getMessage();
+        assertTrue(message.contains(problem), message);
+    }
+
+    private void addCorruptSnapshot(long zxid) {
+        storage.snapshots.add(zxid);
+        storage.corrupt("snapshot " + zxid);
+    }
+
+    @Test
+    void theLogIsReplayedAfterTheNewestValidSnapshot() {
+        assertEquals(0, recover());
+        storage.addRecords(1, 5);
+        storage.snapshots.addAll(List.of(1L, 3L));
+        addCorruptSnapshot(4);
+
+        assertEquals(5, recover());
+        assertEquals(List.of(4L, 5L), replayed);
+        assertEquals(List.of(storage.failures.get("snapshot 4")), skipped);
+    }
+
+    @Test
+    void noRecordAfterAGapIsPassedOn() {
+        storage.records.addAll(List.of(1L, 2L, 4L));
+        assertMissing("the log goes from 0x2 to 0x4");
+        assertEquals(List.of(1L, 2L), replayed);
+    }
+
+    @Test
+    void theLogMustContinueTheSnapshot() {
+        storage.addRecords(4, 5);
+        assertMissing("the log begins with 0x4");
+        storage.snapshots.add(3L);
+        assertEquals(5, recover());
+    }
+
+    @Test
+    void theLogShowsThatThePreviousEpochWasLonger() {
+        storage.snapshots.add(3L);
+        storage.records.add(Zxid.of(1, 1));
+        storage.precedingZxid = 3;
+        assertEquals(Zxid.of(1, 1), recover());
+        storage.precedingZxid = 4;
+        assertMissing("the log begins with 0x100000001");
+    }
+
+    @Test
+    void thePositionShowsThatAnEpochLacksItsEnd() {
+        storage.records.addAll(List.of(1L, 2L, Zxid.of(1, 1)));
+        storage.putText(
+                StoredValues.POSITION, DurablePosition.UNKNOWN.withEpochEnd(2).text());
+        assertEquals(Zxid.of(1, 1), recover());
+        storage.putText(
+                StoredValues.POSITION, DurablePosition.UNKNOWN.withEpochEnd(3).text());
+        assertMissing("the log goes from 0x2 to 0x100000001");
+    }
+
+    @Test
+    void aCorruptSnapshotShowsThatTheLogLacksItsTransaction() {
+        storage.addRecords(1, 2);
+        addCorruptSnapshot(3);
+        assertMissing("the snapshot of 0x3 is corrupt");
+        storage.records.add(Zxid.of(1, 1));
+        assertMissing("the snapshot of 0x3 is corrupt");
+    }
+
+    @Test
+    void aCorruptSnapshotAtTheStartOfAnEpochIsIgnoredOnlyIfThereIsALog() {
+        addCorruptSnapshot(Zxid.of(1, 0));
+        assertMissing("the snapshot of 0x100000000 is corrupt");
+        storage.addRecords(1, 2);
+        assertEquals(2, recover());
+    }
+
+    @Test
+    void anUnreadableSnapshotIsReportedInsteadOfDataLoss() {
+        StorageException denied = new StorageException("permission denied", null);
+        storage.snapshots.add(3L);
+        storage.failures.put("snapshot 3", denied);
+        storage.addRecords(4, 5);
+        assertSame(denied, assertThrows(StorageException.class, this::recover));
+    }
+}

@@ -1,0 +1,58 @@
+package io.zookit.integrity;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredValuesTest {
+    private static final String ONE_VOTER =
+            "server.1=a:2888:3888:participant\nserver.2=b:2888:3888:observer\nversion=1";
+    private static final String TWO_VOTERS =
+            "server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nversion=2";
+
+    private final MemoryStorage storage = new MemoryStorage();
+
+    private StoredValues read() {
+        return new StoredValues(storage, "memory");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"acceptedEpoch, -1", "currentEpoch, 99999999999", "committed, 500000001", "membership, server.x=a"})
+    void aMalformedValueCountsAsAbsent(String name, String text) {
+        storage.putText(name, text);
+        assertEquals(Map.of(name, "memory: the value " + name + " is malformed"), read().problems());
+        assertEquals("", read().text(name));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"currentEpoch, 7", "committed, 700000001 0", "durablePosition, 1 0 7 0"})
+    void anyIntactValueCanShowTheHighestEpoch(String name, String text) {
+        storage.putText(StoredValues.ACCEPTED_EPOCH, "3\n");
+        assertEquals(3, read().highestEpoch());
+        storage.putText(name, text);
+        assertEquals(7, read().highestEpoch());
+    }
+
+    @Test
+    void theNewerIntactCopyOfTheMembershipApplies() {
+        storage.putText(StoredValues.MEMBERSHIP, ONE_VOTER);
+        storage.putText(StoredValues.MEMBERSHIP_COPY, TWO_VOTERS);
+        assertEquals(TWO_VOTERS, read().membership());
+        storage.corrupt(StoredValues.MEMBERSHIP_COPY);
+        assertEquals(ONE_VOTER, read().membership());
+    }
+
+    @Test
+    void theRemedyDependsOnWhetherAnotherVoterHasTheData() {
+        storage.putText(StoredValues.MEMBERSHIP, ONE_VOTER);
+        assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("zkTool.sh force-quorum"));
+        storage.putText(StoredValues.MEMBERSHIP, TWO_VOTERS);
+        assertTrue(read().remedy(new IntegrityOptions(1, true, true)).endsWith("copies theirs"));
+        assertTrue(read().remedy(new IntegrityOptions(1, true, false)).contains("zkTool.sh resync"));
+        assertTrue(read().remedy(new IntegrityOptions(0, true, true)).contains("zkTool.sh salvage"));
+    }
+}
