@@ -102,6 +102,35 @@ final class RecoveryScripts {
         cluster.require("I11", "the write survives", cluster.hasZnode(1, "/acknowledged"));
     }
 
+    /**
+     * A leader that was elected with an empty log is wiped, and restarts while the others still report it as their
+     * leader. It must not lead a member that has stored no transaction.
+     */
+    static void wipedLeaderDoesNotLeadAgain(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        // Only reports of the current round count. A wiped server enters round 2 when it receives the membership.
+        cluster.kill(3);
+        cluster.await("server 2 leads", () -> cluster.leads(2));
+        cluster.recover();
+        cluster.kill(1);
+        cluster.connect(2).create("/acknowledged");
+        cluster.runFor(SETTLE_MILLIS);
+
+        long epochAcks = cluster.received(2, QuorumMessage.AckEpoch.class);
+        cluster.start(1);
+        cluster.await(
+                "server 1 starts to synchronize", () -> cluster.received(2, QuorumMessage.AckEpoch.class) > epochAcks);
+        cluster.wipeUnnoticed(2);
+        cluster.start(2);
+        cluster.runFor(SETTLE_MILLIS);
+        cluster.confirm("server 3 has not noticed the restart", cluster.serves(3));
+
+        cluster.restart(1);
+        cluster.confirm("server 1 has no transaction", cluster.loggedZxid(1) == 0);
+        cluster.recover();
+        cluster.require("I11", "the write survives", cluster.hasZnode(1, "/acknowledged"));
+    }
+
     /** Two wiped members open a session before the member with the data returns. They give up their history for its. */
     static void wipedMajorityOpensASession(Builder ensemble) {
         ScriptedCluster cluster = wipeMajority(ensemble);

@@ -170,6 +170,12 @@ final class ScriptedCluster {
         world.server(id).wipe();
     }
 
+    /** Like {@link #wipe}, but the peers do not see their connections close. */
+    void wipeUnnoticed(long id) {
+        world.network.cutSilently(world.server(id).machine());
+        wipe(id);
+    }
+
     /** Turns off the checkers, which assume a single history, because a majority is about to lose its data. */
     void expectMajorityLoss() {
         world.majorityLost = true;

@@ -33,6 +33,8 @@ public enum ScriptedScenario {
     UNCOMMITTED_WRITE_IS_TRUNCATED(RecoveryScripts::uncommittedWriteIsTruncated, Mutant.TRUNCATION_KEEPS_MEMORY, "I13"),
     HALF_SYNCHRONIZED_MEMBER_DOES_NOT_VOTE(
             RecoveryScripts::halfSynchronizedMemberDoesNotVote, Mutant.UNSYNCED_NOT_NOTED, "I11"),
+    WIPED_LEADER_DOES_NOT_LEAD_AGAIN(
+            RecoveryScripts::wipedLeaderDoesNotLeadAgain, Mutant.ABSTAINING_MEMBER_LEADS, "I11"),
     WIPED_MAJORITY_OPENS_A_SESSION(RecoveryScripts::wipedMajorityOpensASession, Mutant.SESSIONS_OUTRANK_DATA, "L8"),
     WIPED_MAJORITY_REACHES_A_LATER_EPOCH(
             RecoveryScripts::wipedMajorityReachesALaterEpoch, Mutant.COMMIT_FLOOR_FORGOTTEN, "L8"),

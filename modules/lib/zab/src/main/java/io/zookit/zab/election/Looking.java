@@ -362,9 +362,9 @@ public final class Looking extends ActiveRole {
         for (ElectionNotification received : ofRound.values()) {
             Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
             boolean hasMore = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
-            boolean mayLead = vote.leader() != members.self()
-                    && vote.zxid() >= storage.log().lastZxid();
-            if (hasMore && mayLead && !abstaining.contains(vote.leader()) && (best == null || beats(vote, best))) {
+            boolean isCandidate =
+                    mayLead(vote.leader()) && vote.zxid() >= storage.log().lastZxid();
+            if (hasMore && isCandidate && (best == null || beats(vote, best))) {
                 best = vote;
             }
         }
@@ -501,12 +501,16 @@ public final class Looking extends ActiveRole {
         Vote best = beats(initial, vote) ? initial : vote;
         for (ElectionNotification received : ofRound.values()) {
             Vote other = new Vote(received.leader(), received.zxid(), received.peerEpoch());
-            boolean mayLead = received.state() == PeerState.LOOKING && !abstaining.contains(other.leader());
-            if (mayLead && beats(other, best)) {
+            if (received.state() == PeerState.LOOKING && mayLead(other.leader()) && beats(other, best)) {
                 best = other;
             }
         }
         return best;
+    }
+
+    /** Returns false for a server that is known to abstain, including this one. Earlier votes may still name it. */
+    private boolean mayLead(long serverId) {
+        return serverId == members.self() ? !election.eligibility().abstains() : !abstaining.contains(serverId);
     }
 
     /**
@@ -612,8 +616,10 @@ public final class Looking extends ActiveRole {
      */
     private boolean leads(Map<Long, ElectionNotification> votes, ElectionNotification received) {
         if (received.leader() == members.self()) {
-            // Check the zxid too, because the other servers may have elected this server before it lost its data.
-            return received.round() == election.round()
+            // The other servers may have elected this server before it lost its data. The zxid does not show that if
+            // its log was empty at that time.
+            return mayLead(received.leader())
+                    && received.round() == election.round()
                     && received.zxid() <= storage.log().lastZxid();
         }
         ElectionNotification ofLeader = votes.get(received.leader());

@@ -81,6 +81,12 @@ public final class Connection<M> {
         accepted.breakOff(chance);
     }
 
+    /** Breaks the connection. Neither end receives anything more, not even a close or a reset. */
+    void cutSilently() {
+        dialed.die();
+        accepted.die();
+    }
+
     /** Whether both directions have ended, one way or another. */
     public boolean isOver() {
         return dialed.isOver() && accepted.isOver();

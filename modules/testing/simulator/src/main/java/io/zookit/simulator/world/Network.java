@@ -111,6 +111,11 @@ public final class Network {
         }
     }
 
+    /** Breaks the existing connections of a machine so that no end detects it. New connections work. */
+    public void cutSilently(int machine) {
+        connections.stream().filter(connection -> connection.touches(machine)).forEach(Connection::cutSilently);
+    }
+
     /** Breaks all connections between two machines. */
     public void cutBetween(int one, int other) {
         for (Connection<?> connection : List.copyOf(connections)) {

@@ -46,6 +46,8 @@ public enum Mutant {
     DIRECTORY_LOCK_GIVEN_AWAY,
     /** A server that has lost its data, and was given a part of it, votes after a crash like one that has all of it. */
     UNSYNCED_NOT_NOTED,
+    /** A wiped server leads again, because its former followers still report it as their leader. */
+    ABSTAINING_MEMBER_LEADS,
 
     /** A server does not know any more after a restart how much of its history is committed. */
     COMMIT_FLOOR_FORGOTTEN,
