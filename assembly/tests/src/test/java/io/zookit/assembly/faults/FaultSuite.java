@@ -45,9 +45,8 @@ public final class FaultSuite {
     /** Runs a scripted scenario, and then the checks of {@link FaultRun#finish}. */
     public static void runScenario(TestInfo test, FaultSchedule schedule, Scenario scenario) throws Exception {
         String method = test.getTestMethod().orElseThrow().getName();
-        String command = "mvn verify -pl assembly/tests -am -Dit.test='%s#%s' -Dzookit.seed=%d"
-                        .formatted(test.getTestClass().orElseThrow().getSimpleName(), method, schedule.seed())
-                + " -Dfailsafe.failIfNoSpecifiedTests=false -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false";
+        String command = ".ci/test assembly/tests '%s#%s' -Dzookit.seed=%d"
+                .formatted(test.getTestClass().orElseThrow().getSimpleName(), method, schedule.seed());
         run(method, command, schedule, run -> {
             scenario.run(run);
             return run.finish();
