@@ -143,7 +143,7 @@ class CollectorOptionsIT {
         String options = "-XX:TieredStopAtLevel=3 -XX:Tier3CompileThreshold=77";
         String tool = Distribution.built().directory().resolve("bin/zkTool.sh").toString();
         String flags = printedFlags(
-                Map.of("JAVA_TOOL_OPTIONS", options, "JVMFLAGS", "-XX:+PrintCommandLineFlags -version"),
+                Map.of("JAVA_TOOL_OPTIONS", options, "CLIENT_JVMFLAGS", "-XX:+PrintCommandLineFlags -version"),
                 List.of(tool, "status"));
 
         assertTrue(

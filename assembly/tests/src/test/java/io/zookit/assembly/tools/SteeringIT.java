@@ -77,7 +77,7 @@ class SteeringIT {
         try (var admin = io.zookit.client.Client.connect(
                 ClientOptions.of(ensemble.awaitLeader().connectString()))) {
             admin.authenticate("digest", Client.bytes(SUPER)).get();
-            // The clients continue with up to 2,000 more writes after this call returns.
+            // The clients continue with up to 1,000 more writes after this call returns.
             ledger.awaitMore(50, ensemble);
             CompletableFuture<Boolean> accepted = admin.transferLeadership(target.id());
             Waiting.until(() -> target.mode().equals("leader"), () -> accepted + "\n" + ensemble.text());
