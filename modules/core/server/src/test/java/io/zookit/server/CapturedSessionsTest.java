@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class CapturedSessionsTest {
         play("client-connect-zxid-ahead", true);
     }
 
+    @Tag("slow")
     @Test
     void aSessionIsResumedWithItsPasswordAndRefusedWithAnother() {
         try (RawClient first = RawClient.open(server.address())) {

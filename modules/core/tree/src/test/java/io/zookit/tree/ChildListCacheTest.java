@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ class ChildListCacheTest extends DataTreeFixture {
     }
 
     /** The directories grow and shrink, so pages are split and merged, and lists enter and leave the cache. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"400, 100000000", "1, 100000000", "400, 20000", "0, 100000000"})
     void aListAlwaysEqualsTheChildrenInTableOrder(int listsMax, long bytesMax) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,7 @@ class PackedLeafTest extends DataTreeFixture {
         assertEquals(HeapUsageTest.recount(tree), tree.heapBytes(HeapUsageTest.WIDE));
     }
 
+    @Tag("slow")
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {51, 52, 53})
     void wideDirectoriesAndTheirSnapshotsFollowTheModel(long seed) {

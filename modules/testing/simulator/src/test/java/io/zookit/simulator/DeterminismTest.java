@@ -3,12 +3,14 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seed is a story: told again, it is the same to the last detail. */
 class DeterminismTest {
     private static final int STEPS = 6_000;
 
+    @Tag("slow")
     @Test
     void aSeedRunsTheSameWayTwice() {
         for (long seed = 1; seed <= 12; seed++) {
@@ -31,6 +33,7 @@ class DeterminismTest {
         return lines.toString();
     }
 
+    @Tag("slow")
     @Test
     void theOrderOfHashTablesChangesNothing() {
         for (long seed = 1; seed <= 12; seed++) {

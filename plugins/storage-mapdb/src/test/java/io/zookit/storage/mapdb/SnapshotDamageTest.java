@@ -21,9 +21,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bytes of a snapshot that change after it was written: it is refused, or they did not matter. */
+@Tag("slow")
 class SnapshotDamageTest {
     private static final Path FILE = Storages.snapshotFile(5);
 

@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ class SnapshotsTest {
     /** The most transactions that a crash would have had to replay. */
     private long longestReplay;
 
+    @Tag("slow")
     @Test
     void replayStaysWithinTheBudget() {
         write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), SET, RECORD_BYTES, 500, 7_000);
@@ -94,6 +96,7 @@ class SnapshotsTest {
         assertEquals(1, completed);
     }
 
+    @Tag("slow")
     @Test
     void everyOperationOfAMultiCountsTowardTheBudget() {
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
@@ -102,6 +105,7 @@ class SnapshotsTest {
         assertWithinBudget(100, 3_000);
     }
 
+    @Tag("slow")
     @Test
     void snapshotsFollowEachOtherIfSnapCountIsSmall() {
         // Three simulated seconds with 20,000 writes each.
