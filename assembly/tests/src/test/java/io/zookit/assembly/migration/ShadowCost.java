@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures what a shadow costs an Apache ZooKeeper leader. It runs only on request: {@code -Dit.test=ShadowCost}. */
+/** Measures what a shadow costs an Apache ZooKeeper leader. Run it with {@code .ci/test assembly/tests ShadowCost}. */
 @Timeout(900)
 class ShadowCost {
     private static final int ZNODES = 100_000;

@@ -71,7 +71,8 @@ class ShadowFaultsIT {
     private static void writeUntil(Client writer, Waiting.Condition condition, Shadow shadow) throws Exception {
         Waiting.until(
                 () -> {
-                    writer.zk().setData("/load", new byte[20_000], -1);
+                    // Exceeds the 82 kB/s of the delayed link, even with the longest pause between two checks.
+                    writer.zk().setData("/load", new byte[150_000], -1);
                     return condition.holds();
                 },
                 shadow::log);

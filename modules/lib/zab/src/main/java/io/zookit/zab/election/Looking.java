@@ -508,7 +508,7 @@ public final class Looking extends ActiveRole {
         return best;
     }
 
-    /** Returns false for a server that is known to abstain, including this one. Earlier votes may still name it. */
+    /** Returns false for another server that abstains, and for this one if it may have lost data. Earlier votes may still name it. */
     private boolean mayLead(long serverId) {
         return serverId == members.self() ? !election.eligibility().abstains() : !abstaining.contains(serverId);
     }
