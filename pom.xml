@@ -71,6 +71,8 @@
         <zookit.smokeITs>LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT</zookit.smokeITs>
         <!-- The profile "coverage" sets this JVM option of the tests. -->
         <zookit.coverageAgent/>
+        <!-- With less inlining, the optimizing compiler needs much less CPU time. -->
+        <zookit.optimizingJit>-XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9</zookit.optimizingJit>
 
         <!-- Libraries. All versions in the build are defined in this block. -->
         <disruptor.version>4.0.0</disruptor.version>
@@ -706,8 +708,8 @@
                 <zookit.excludedTags>slow</zookit.excludedTags>
                 <!-- Any other integration test runs only in the full tier. -->
                 <zookit.includedITs>${zookit.smokeITs}</zookit.includedITs>
-                <!-- The JIT level of the simulator and the fuzzers. Only long runs repay the optimizing compiler. -->
-                <zookit.jitLevel>1</zookit.jitLevel>
+                <!-- The JIT options of modules whose tests compute for long. Only long runs repay the optimizing compiler. -->
+                <zookit.jit>-XX:TieredStopAtLevel=1</zookit.jit>
                 <zookit.sim.seeds>5</zookit.sim.seeds>
                 <zookit.sim.fresh>false</zookit.sim.fresh>
                 <zookit.explore.states>20000</zookit.explore.states>
@@ -735,7 +737,7 @@
             <properties>
                 <zookit.excludedTags/>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
-                <zookit.jitLevel>4</zookit.jitLevel>
+                <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
                 <zookit.sim.fresh>false</zookit.sim.fresh>
                 <zookit.explore.states>20000</zookit.explore.states>
@@ -814,7 +816,7 @@
             <properties>
                 <zookit.excludedTags/>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
-                <zookit.jitLevel>4</zookit.jitLevel>
+                <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>1500</zookit.sim.seeds>
                 <zookit.sim.fresh>true</zookit.sim.fresh>
                 <zookit.explore.states>60000</zookit.explore.states>

@@ -34,6 +34,14 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
             </plugin>
+            <!-- Only the optimizing compiler uses the processor's AES instructions. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC ${zookit.jit}</argLine>
+                </configuration>
+            </plugin>
             <!-- The tests use modules that the plugin does not read. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -110,7 +110,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${zookit.jitLevel}</argLine>
+                    <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC ${zookit.jit}</argLine>
                     <systemPropertyVariables>
                         <fuzz.executions>${fuzz.executions}</fuzz.executions>
                         <fuzz.frames>${fuzz.frames}</fuzz.frames>
