@@ -259,8 +259,8 @@
                     <useModulePath>false</useModulePath>
                     <trimStackTrace>false</trimStackTrace>
                     <argLine>@{zookit.coverageAgent} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-                    <!-- The tests often wait for processes and timeouts, so three classes at a time keep two cores busy. -->
-                    <forkCount>3</forkCount>
+                    <!-- The tests often wait for processes and timeouts, so two classes run at a time. -->
+                    <forkCount>2</forkCount>
                     <!-- Ends with the short classes of the package "clients", so that no long class runs alone. -->
                     <runOrder>reversealphabetical</runOrder>
                     <systemPropertyVariables>

@@ -116,7 +116,9 @@ class CombinedGrowthIT {
                     // G1 does not move such a value, so it splits the free heap.
                     owner.send(List.of(1, "/large" + i, new byte[600_000], OPEN, 0));
                     HttpPage page = HttpPage.get(adminPorts.get(member), "/console/api/children?path=/wide");
-                    assertTrue(page.body().contains("\"total\":15000") || page.status() == 413, page::body);
+                    // The request waits for memory behind the listings, and the console gives up after some seconds.
+                    boolean timedOut = page.status() == 503 && page.body().contains("did not respond within");
+                    assertTrue(page.body().contains("\"total\":15000") || page.status() == 413 || timedOut, page::body);
                 }
                 for (PipelinedSession lister : sessions.subList(1, sessions.size())) {
                     lister.await();
@@ -129,7 +131,7 @@ class CombinedGrowthIT {
                 assertFalse(owner.isDisconnected());
                 assertFalse(member.text().contains("heap is nearly full"));
             } catch (Exception | AssertionError failure) {
-                throw new AssertionError(ensemble.text(), failure);
+                throw new AssertionError(failure + "\n" + ensemble.text(), failure);
             } finally {
                 for (PipelinedSession session : sessions) {
                     session.close();

@@ -10,11 +10,9 @@ import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.TreeReading;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +64,7 @@ class MovingDataIT {
     @Test
     void corruptDataIsRejectedWithItsLocationAndNothingIsWritten() throws Exception {
         writtenByApache("snapCount=1000");
+        appendLogFile();
         Path version = directory.resolve("data/version-2");
         Path log = newest(version, "log.");
         flip(log, DAMAGE_OFFSET);
@@ -101,7 +100,6 @@ class MovingDataIT {
                 owners.add(ApacheDataIT.connect(apache.connectString(), SESSION_TIMEOUT_MILLIS));
             }
             ManyZnodes.fill(owners, ZNODES, 1);
-            lengthenNewestLog(owners.get(0));
             Map<String, String> written = readFrom(apache.connectString());
             apache.process().kill();
             for (ZooKeeper owner : owners) {
@@ -111,20 +109,15 @@ class MovingDataIT {
         }
     }
 
-    /** Apache's server begins a log when chance tells it to: the newest may have next to nothing in it, and then nothing to damage. */
-    private void lengthenNewestLog(ZooKeeper client) throws Exception {
-        byte[] data = new byte[1_000];
-        Arrays.fill(data, (byte) 'x');
-        for (int i = 0; isShort(newest(directory.resolve("data/version-2"), "log.")); i++) {
-            client.create("/more-" + i, data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        }
-    }
-
-    /** Whether there are only zeros from a while after the place that the test damages. */
-    private static boolean isShort(Path log) throws IOException {
-        try (InputStream bytes = Files.newInputStream(log)) {
-            bytes.skipNBytes(DAMAGE_OFFSET + 3_000);
-            return Arrays.equals(bytes.readNBytes(1_000), new byte[1_000]);
+    /** Adds a log file that no snapshot covers. With a low {@code snapCount}, ZooKeeper may start a new file at any write. */
+    private void appendLogFile() throws Exception {
+        try (ApacheServer apache = ApacheServer.start(directory, "snapCount=1000000", LONG_SESSIONS)) {
+            ZooKeeper client = ApacheDataIT.connect(apache.connectString(), SESSION_TIMEOUT_MILLIS);
+            for (int i = 0; i < 5; i++) {
+                client.create("/more-" + i, new byte[DAMAGE_OFFSET], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            client.close();
+            apache.process().kill();
         }
     }
 
