@@ -12,7 +12,7 @@
 
     <artifactId>zookit-damage</artifactId>
     <name>Zookit modules: damage</name>
-    <description>Tests of servers and tools on damaged and diverged data.</description>
+    <description>Tests of servers and tools on damaged, diverged and restored data.</description>
 
     <properties>
         <!-- This module contains only tests: there is nothing to install or deploy. -->
@@ -43,6 +43,28 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-storage-encrypted</artifactId>
             <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <!-- Apache ZooKeeper reads the restored copies for comparison, and needs two jars that its POM declares as provided. -->
+        <dependency>
+            <groupId>org.apache.zookeeper</groupId>
+            <artifactId>zookeeper</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>ch.qos.logback</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.dropwizard.metrics</groupId>
+            <artifactId>metrics-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

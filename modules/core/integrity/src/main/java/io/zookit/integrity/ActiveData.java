@@ -3,17 +3,18 @@ package io.zookit.integrity;
 import io.zookit.spi.storage.Storage;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /** An open storage with the state that belongs to its files. A repair replaces them together. */
 record ActiveData(Storage storage, CachedValues values, PositionRecorder position) {
-    /** @param ignoredValues the names of corrupt values that count as absent */
-    static ActiveData of(Storage storage, Set<String> ignoredValues) {
-        CachedValues values = new CachedValues(storage.values(), ignoredValues);
+    /** See {@link CachedValues} for the parameters. */
+    static ActiveData of(Storage storage, Set<String> ignoredValues, LongConsumer onOrigin) {
+        CachedValues values = new CachedValues(storage.values(), ignoredValues, onOrigin);
         var unused = values.get(StoredValues.UNSYNCED);
         return new ActiveData(storage, values, new PositionRecorder(values));
     }
 
     static ActiveData empty(String location, Map<String, byte[]> values) {
-        return of(new EmptyStorage(location, values), Set.of());
+        return of(new EmptyStorage(location, values), Set.of(), origin -> {});
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,13 @@ final class CachedValues implements ValueStore {
     /** The values that were corrupt at startup, and that the server does not need. They count as absent. */
     private final Set<String> ignored;
 
-    CachedValues(ValueStore stored, Set<String> ignored) {
+    private final LongConsumer onOrigin;
+
+    /** @param onOrigin receives the origin before each write of the commit floor */
+    CachedValues(ValueStore stored, Set<String> ignored, LongConsumer onOrigin) {
         this.stored = stored;
         this.ignored = ignored;
+        this.onOrigin = onOrigin;
     }
 
     @Override
@@ -71,6 +76,9 @@ final class CachedValues implements ValueStore {
     public void put(String name, byte[] value) {
         writing.lock();
         try {
+            if (name.equals(StoredValues.COMMITTED)) {
+                onOrigin.accept(StoredValues.origin(new String(value, UTF_8)));
+            }
             stored.put(name, value);
             if (!isWrittenByThePlugin(name)) {
                 cache.put(name, value.clone());

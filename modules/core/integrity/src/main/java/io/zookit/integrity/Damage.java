@@ -1,8 +1,6 @@
 package io.zookit.integrity;
 
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.storage.UnreadableStorageException;
 
 /**
  * A finding of the {@link IntegrityCheck}.
@@ -20,14 +18,9 @@ public record Damage(Cost cost, String description) {
         STATE
     }
 
-    /** Returns whether a failure shows damage, including a bad sector, rather than an error in the configuration. */
-    public static boolean isShownBy(StorageException failure) {
-        return failure instanceof CorruptStorageException || failure instanceof UnreadableStorageException;
-    }
-
     /** Returns the damage that a failure shows, or rethrows the failure if it shows none. */
     public static Damage of(Cost cost, StorageException failure) {
-        if (!isShownBy(failure)) {
+        if (!failure.isDamage()) {
             throw failure;
         }
         return new Damage(cost, String.valueOf(failure.getMessage()));

@@ -5,23 +5,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Opens a server's storage, and owns it. If an ensemble member's data is damaged, the server gets an empty storage with the
- * sync mark {@code damaged} instead. The consensus then calls {@link #setAside} once the other members have a leader, and
- * the member continues like one that has lost its data. Until then the files are unchanged, and the next startup checks
- * them again. Thread-safe.
+ * sync mark {@code damaged} instead. The consensus then calls {@link #setAside} once the other members have a leader that
+ * continues the history, and the member continues like one that has lost its data. Until then the files are unchanged, and
+ * {@link #recheck} reads them again. Thread-safe.
  */
 public final class DataRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataRepair.class);
@@ -37,6 +41,20 @@ public final class DataRepair implements AutoCloseable {
     /** The plugin's storage. If it fails to open, it is not closed before the repair, so that it keeps its locks. */
     private volatile Storage files;
 
+    /** Present until the files are opened for writing or set aside. */
+    private @Nullable InspectedData inspected;
+
+    /** Whether the files are partly set aside. */
+    private boolean moving;
+
+    /** Whether {@link #recheck} would find the damage. If only building the tree or a write finds it, a clean check proves nothing. */
+    private boolean checkFindsDamage;
+
+    /** What the data must reach before the damage counts as gone. Otherwise deleting the files would end the wait. */
+    private long requiredZxid;
+
+    private volatile boolean settingAside;
+    private volatile OptionalLong readableZxid = OptionalLong.empty();
     private volatile boolean filesDamaged;
     private volatile boolean atRisk;
     private volatile String obstacle = NO_LEADER;
@@ -58,41 +76,105 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /**
-     * Opens the storage, and checks what can be checked without reading the state.
+     * Locks the storage, and checks what can be checked without reading the state. Nothing is written before {@link #recover}.
      *
      * @throws CorruptStorageException if state is lost and there is no other member to copy it from
      * @throws StorageException if the storage cannot be opened for a reason other than damage
      */
     public synchronized void open() {
-        Optional<Map<String, byte[]>> interrupted = site.resumeSetAside();
-        if (interrupted.isPresent()) {
-            openEmpty(interrupted.get());
+        Optional<Map<String, byte[]>> unfinished = site.unfinishedSetAside();
+        if (unfinished.isPresent() && resume(unfinished.get())) {
             return;
         }
-        IntegrityCheck check = new IntegrityCheck(files, options);
-        Optional<Damage> unopened = check.open();
-        if (unopened.isPresent()) {
-            distrust(unopened.get(), StoredValues.withoutOpening(files));
+        InspectedData data = new InspectedData(files, options);
+        inspected = data;
+        if (!data.lostState().isEmpty()) {
+            checkFindsDamage = true;
+            distrust(data.lostState().get(0), data);
             return;
         }
-        files.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
-        StoredValues values = new StoredValues(files.values(), files.location());
-        for (Damage damage : check.values(values)) {
-            if (damage.cost() == Damage.Cost.STATE) {
-                distrust(damage, files.values());
-                return;
-            }
+        for (Damage damage : data.findings()) {
             damageCount.incrementAndGet();
             LOG.warn("Ignoring a damaged value: {}", damage.text());
         }
-        storage.replace(ActiveData.of(files, values.problems().keySet()));
+        storage.replace(activeData(data.storage().orElseThrow(), data.values()));
+    }
+
+    private ActiveData activeData(Storage open, StoredValues values) {
+        return ActiveData.of(open, values.problems().keySet(), site::recordOrigin);
+    }
+
+    /** Completes an interrupted repair. Returns false if the files are to be checked as usual. */
+    private boolean resume(Map<String, byte[]> kept) {
+        LOG.warn("Resuming an interrupted repair of {}", files.location());
+        try {
+            var unused = site.setAside(kept);
+            files.open();
+            if (IntegrityCheck.lastZxid(files) == 0) {
+                startEmpty(kept);
+                return true;
+            }
+            // An operator has restored data in the meantime.
+            site.finishSetAside();
+            files.close();
+            files = site.newStorage();
+            return false;
+        } catch (StorageException failure) {
+            if (!options.isMember()) {
+                throw failure;
+            }
+            awaitRetry(kept, failure);
+            return true;
+        }
+    }
+
+    /**
+     * Runs a step of the startup that only reads the data. If it finds damage, it runs again on the empty storage.
+     *
+     * @throws StorageException like {@link #open}
+     */
+    public synchronized <T> T read(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (StorageException failure) {
+            InspectedData data = inspected;
+            if (data == null) {
+                throw failure;
+            }
+            checkFindsDamage = failure instanceof UnreadableStorageException;
+            distrust(Damage.of(Damage.Cost.STATE, failure), data);
+            return step.get();
+        }
+    }
+
+    /** Like {@link #read}, for the step that recovers the state. If it succeeds, the storage is opened for writing. */
+    public synchronized <T> T recover(Supplier<T> step) {
+        return read(() -> {
+            T recovered = step.get();
+            InspectedData data = inspected;
+            if (data != null && !state().awaitsRepair()) {
+                openForWriting(data);
+            }
+            return recovered;
+        });
+    }
+
+    private void openForWriting(InspectedData data) {
+        data.openForWriting();
+        files.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
+        StoredValues values = data.values();
+        storage.replace(activeData(files, values));
         restoreRedundant(values);
         // A crash may have come between storing the leader's snapshot and marking it as unconfirmed.
         boolean wasCopying =
                 values.isIncomplete() && files.snapshots().zxids().stream().anyMatch(zxid -> zxid != 0);
-        if (options.isMember() && (wasCopying || values.problems().containsKey(StoredValues.POSITION))) {
-            unconfirmed(true);
+        if (options.isMember()) {
+            site.recordOrigin(values.origin());
+            if (wasCopying || values.problems().containsKey(StoredValues.POSITION)) {
+                unconfirmed(true);
+            }
         }
+        inspected = null;
     }
 
     /** Rewrites the values that can be derived from others. A full disk must not keep the server from starting. */
@@ -115,22 +197,8 @@ public final class DataRepair implements AutoCloseable {
         }
     }
 
-    /**
-     * Runs a step of the startup that reads the data. If it finds damage, it runs again on the empty storage.
-     *
-     * @throws StorageException like {@link #open}
-     */
-    public synchronized <T> T recover(Supplier<T> step) {
-        try {
-            return step.get();
-        } catch (StorageException failure) {
-            distrust(Damage.of(Damage.Cost.STATE, failure), storage.values());
-            return step.get();
-        }
-    }
-
-    private void distrust(Damage damage, ValueStore store) {
-        StoredValues values = new StoredValues(store, files.location());
+    private void distrust(Damage damage, InspectedData data) {
+        StoredValues values = data.values();
         String message = damage.text() + ". " + values.remedy(options);
         if (!values.hasPeers(options)) {
             throw new CorruptStorageException(message);
@@ -138,14 +206,38 @@ public final class DataRepair implements AutoCloseable {
         LOG.error("Damaged data: {}", message);
         damageCount.incrementAndGet();
         filesDamaged = !values.hasDiverged();
-        storage.replace(ActiveData.empty(files.location(), keptValues(store, StoredValues.DAMAGED)));
+        requiredZxid = Math.max(values.durableZxid(), 1);
+        // The leader must continue this history. Data without an intact record is assumed to have a committed
+        // transaction.
+        boolean isRecorded = !values.text(StoredValues.COMMITTED).isEmpty();
+        long committed = Math.max(isRecorded ? values.commitFloor() : 1, data.newestSnapshot());
+        long origin = isRecorded ? values.origin() : site.recordedOrigin();
+        Map<String, byte[]> kept = keptValues(values, data.snapshotFormat());
+        kept.put(
+                StoredValues.COMMITTED,
+                StoredValues.committed(committed, origin).getBytes(UTF_8));
+        await(kept);
+    }
+
+    /** Replaces the storage with an empty one that waits for its repair. */
+    private void await(Map<String, byte[]> kept) {
+        Map<String, byte[]> marked = new TreeMap<>(kept);
+        marked.put(StoredValues.UNSYNCED, StoredValues.DAMAGED.getBytes(UTF_8));
+        storage.replace(ActiveData.empty(files.location(), marked));
+    }
+
+    private void awaitRetry(Map<String, byte[]> kept, StorageException failure) {
+        LOG.error("The repair cannot proceed: {}. Retrying later", failure.getMessage());
+        moving = true;
+        filesDamaged = true;
+        obstacle = "the files cannot be replaced";
+        await(kept);
     }
 
     /** Returns the values of a member that has no history, but keeps its membership and its promise to a leader. */
-    private Map<String, byte[]> keptValues(ValueStore store, String syncMark) {
-        StoredValues values = new StoredValues(store, files.location());
+    private static Map<String, byte[]> keptValues(StoredValues values, byte[] snapshotFormat) {
         Map<String, byte[]> kept = new TreeMap<>();
-        kept.put(StoredValues.UNSYNCED, syncMark.getBytes(UTF_8));
+        kept.put(StoredValues.UNSYNCED, StoredValues.LOST.getBytes(UTF_8));
         kept.put(
                 StoredValues.ACCEPTED_EPOCH,
                 Long.toString(values.highestEpoch()).getBytes(UTF_8));
@@ -154,8 +246,61 @@ public final class DataRepair implements AutoCloseable {
         if (!values.membership().isEmpty()) {
             kept.put(StoredValues.MEMBERSHIP, values.membership().getBytes(UTF_8));
         }
-        kept.put(StoredValues.SNAPSHOT_FORMAT, StoredValues.snapshotFormat(store));
+        kept.put(StoredValues.SNAPSHOT_FORMAT, snapshotFormat);
         return kept;
+    }
+
+    /**
+     * Reads the files of a waiting member again, and updates {@link #readableZxid}.
+     *
+     * @param progress runs for each record, and may throw an exception to abort the check
+     * @return whether the damage is gone, so that the server can start on these files
+     * @throws StorageException if they cannot be read for a reason other than damage
+     */
+    public synchronized boolean recheck(Runnable progress) {
+        if (inspected == null || moving || !state().awaitsRepair()) {
+            return false;
+        }
+        closeFiles();
+        files = site.newStorage();
+        InspectedData data = new InspectedData(files, options);
+        inspected = data;
+        InspectedData.Extent extent = data.readState(() -> {
+            if (settingAside) {
+                throw new CancellationException("the repair has begun");
+            }
+            progress.run();
+        });
+        readableZxid = OptionalLong.of(extent.zxid());
+        checkFindsDamage |= !extent.isIntact();
+        return checkFindsDamage && extent.isIntact() && extent.zxid() >= requiredZxid;
+    }
+
+    /** Returns how far the data of a waiting member can be read, once {@link #recheck} has run. */
+    public OptionalLong readableZxid() {
+        return readableZxid;
+    }
+
+    private void closeFiles() {
+        try {
+            if (inspected != null) {
+                inspected.close();
+            }
+        } finally {
+            files.close();
+        }
+    }
+
+    /** Records that the consensus has no proof that the leader continues this member's history. */
+    public void leaderRejected(String reason) {
+        if (!reason.equals(obstacle)) {
+            LOG.error(
+                    "Conflicting data in the ensemble: {}. Keeping the data in {}. To continue with it, stop this server and run"
+                            + " zkTool.sh salvage --restored; to copy the leader's data instead, run zkTool.sh resync",
+                    reason,
+                    files.location());
+        }
+        obstacle = reason;
     }
 
     /** Returns whether the server may set its data aside by itself now. Logs the reason if not. */
@@ -182,30 +327,50 @@ public final class DataRepair implements AutoCloseable {
      * Moves the data out of the way, and continues with an empty storage. No other thread may be writing to the storage.
      *
      * @return where the old files are now
+     * @throws StorageException if that fails. The member then waits for another attempt
      */
-    public synchronized List<Path> setAside() {
-        Map<String, byte[]> kept = keptValues(storage.values(), StoredValues.LOST);
-        storage.replace(ActiveData.empty(files.location(), kept));
-        files.close();
-        List<Path> old = site.setAside(kept);
-        files = site.newStorage();
-        openEmpty(kept);
-        filesDamaged = false;
-        atRisk = false;
-        repairs.incrementAndGet();
-        LOG.warn(
-                "Moved the old data to {}. Copying the data from the leader; delete the old files when you no longer need them",
-                old);
-        return old;
+    public List<Path> setAside() {
+        settingAside = true;
+        try {
+            return replaceFiles();
+        } finally {
+            settingAside = false;
+        }
     }
 
-    private void openEmpty(Map<String, byte[]> kept) {
-        files.open();
-        ActiveData fresh = ActiveData.of(files, Set.of());
+    private synchronized List<Path> replaceFiles() {
+        ValueStore values = storage.values();
+        Map<String, byte[]> kept =
+                keptValues(new StoredValues(values, files.location()), StoredValues.snapshotFormat(values));
+        storage.replace(ActiveData.empty(files.location(), kept));
+        try {
+            closeFiles();
+            inspected = null;
+            List<Path> old = site.setAside(kept);
+            files = site.newStorage();
+            files.open();
+            startEmpty(kept);
+            repairs.incrementAndGet();
+            LOG.warn(
+                    "Moved the old data to {}. Copying the data from the leader; keep the old files until you have checked the copy",
+                    old);
+            return old;
+        } catch (StorageException failure) {
+            awaitRetry(kept, failure);
+            throw failure;
+        }
+    }
+
+    private void startEmpty(Map<String, byte[]> kept) {
+        ActiveData fresh = ActiveData.of(files, Set.of(), site::recordOrigin);
         // The mark comes first, for a build that does not resume an interrupted repair.
         new TreeMap<>(kept).descendingMap().forEach(fresh.values()::put);
         site.finishSetAside();
         storage.replace(fresh);
+        moving = false;
+        filesDamaged = false;
+        atRisk = false;
+        readableZxid = OptionalLong.empty();
     }
 
     /** Returns the state. Never waits for the disk. */
@@ -291,8 +456,8 @@ public final class DataRepair implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         storage.data().position().close();
-        files.close();
+        closeFiles();
     }
 }

@@ -111,8 +111,8 @@ public final class Scrubber {
         long zxid = takeSnapshot.getAsLong();
         if (damagedLogZxid != 0
                 && SnapshotStore.verify(storage.snapshots(), zxid, checkAborted).isEmpty()) {
-            boolean retired = repair.log().leaveCurrentFile(zxid);
-            if (retired
+            boolean left = repair.log().leaveCurrentFile(zxid);
+            if (left
                     || storage.archive()
                             .map(archive -> hasNewFileFor(zxid, archive))
                             .orElse(true)) {

@@ -18,17 +18,23 @@ public interface StorageSite {
     Optional<String> obstacle();
 
     /**
-     * Moves the files of the closed storage out of the way, and deletes nothing. After a crash, either nothing has changed,
-     * or {@link #resumeSetAside} returns the values.
+     * Moves the files of the closed storage out of the way, and deletes nothing. After a crash or a failure, either nothing has
+     * moved, or {@link #unfinishedSetAside} returns the values and another call completes the moves.
      *
      * @param keptValues the values that the new storage starts with
      * @return where the files are now
      */
     List<Path> setAside(Map<String, byte[]> keptValues);
 
-    /** Completes the moves of an interrupted {@link #setAside}, if there is one, and returns its values. */
-    Optional<Map<String, byte[]>> resumeSetAside();
+    /** Returns the values of an interrupted {@link #setAside}, if there is one. */
+    Optional<Map<String, byte[]>> unfinishedSetAside();
 
     /** Records durably that the new storage has the kept values. */
     void finishSetAside();
+
+    /** Records the origin of the history outside the storage, whose values may become unreadable. Logs a failure. */
+    void recordOrigin(long origin);
+
+    /** Returns the recorded origin, or 0 if there is none or it is damaged. */
+    long recordedOrigin();
 }

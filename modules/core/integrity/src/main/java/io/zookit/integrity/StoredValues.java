@@ -98,7 +98,7 @@ public final class StoredValues {
         try {
             return store.get(name);
         } catch (StorageException failure) {
-            if (!Damage.isShownBy(failure)) {
+            if (!failure.isDamage()) {
                 throw failure;
             }
             return null;
@@ -127,6 +127,28 @@ public final class StoredValues {
         return problems;
     }
 
+    /** Returns whether no value is damaged. */
+    public boolean areIntact() {
+        return problems.isEmpty();
+    }
+
+    /** Returns the values with which a server uses a consistent history as it is, although more was once durable. */
+    public Map<String, String> accepting(long lastZxid, IntegrityOptions options) {
+        Map<String, String> accepted = new TreeMap<>(Map.of(POSITION, DurablePosition.UNKNOWN.text()));
+        if (!text(COMMITTED).isEmpty()) {
+            accepted.put(COMMITTED, committed(Math.min(commitFloor(), lastZxid), origin()));
+        }
+        if (options.isMember()) {
+            accepted.put(ACCEPTED_EPOCH, Long.toString(Math.max(highestEpoch(), Zxid.epoch(lastZxid))));
+            // A later epoch would win the election against a member that has more of this history.
+            accepted.put(CURRENT_EPOCH, Long.toString(Zxid.epoch(lastZxid)));
+        }
+        if (!membership().isEmpty()) {
+            accepted.put(MEMBERSHIP, membership());
+        }
+        return accepted;
+    }
+
     /** Returns a value, or an empty string. */
     String text(String name) {
         return texts.getOrDefault(name, "");
@@ -147,6 +169,21 @@ public final class StoredValues {
     long commitFloor() {
         String text = text(COMMITTED);
         return text.isEmpty() ? 0 : Long.parseUnsignedLong(text.substring(0, text.indexOf(' ')), HEX);
+    }
+
+    /** Returns the origin in a {@link #COMMITTED} value, or 0 if it is unknown. */
+    static long origin(String committed) {
+        return committed.isEmpty() ? 0 : Long.parseUnsignedLong(committed.substring(committed.indexOf(' ') + 1), HEX);
+    }
+
+    /** Returns the origin of the history, or 0 if it is unknown. */
+    long origin() {
+        return origin(text(COMMITTED));
+    }
+
+    /** Returns the {@link #COMMITTED} value for a commit floor and an origin. */
+    public static String committed(long zxid, long origin) {
+        return Long.toHexString(zxid) + " " + Long.toHexString(origin);
     }
 
     DurablePosition position() {
@@ -192,10 +229,17 @@ public final class StoredValues {
 
     /** Returns what follows the loss of state, or what the operator can do, as sentences without the final period. */
     public String remedy(IntegrityOptions options) {
+        return remedyForDamage(options)
+                + (hasDiverged()
+                        ? ""
+                        : ". If these files are a restored copy of a running server, accept them with zkTool.sh salvage --restored");
+    }
+
+    private String remedyForDamage(IntegrityOptions options) {
         if (hasPeers(options)) {
             return "The member serves no clients and does not vote. "
                     + (options.autoRepair()
-                            ? "Once the other members have a leader, it sets its data aside and copies theirs"
+                            ? "Once the other members have a leader that continues its history, it sets its data aside and copies theirs"
                             : "Because repair.auto is false, stop it and run zkTool.sh resync");
         }
         return "Restore the damaged file from a current copy. If there is none, zkTool.sh "

@@ -91,16 +91,16 @@ final class TrackedLog implements TransactionLog {
     }
 
     /**
-     * Stops using the current file. A new file starts only with the next transaction, so the log of an idle server is
-     * retired instead.
+     * Stops using the current file. A new file starts only with the next transaction, so an idle server cannot
+     * just roll the log.
      *
      * @param snapshotZxid the zxid of a snapshot that has just been verified
-     * @return whether the log was retired
+     * @return whether the log has left the file already
      */
     synchronized boolean leaveCurrentFile(long snapshotZxid) {
         boolean idle = log().lastZxid() <= snapshotZxid && appendedZxid <= snapshotZxid;
         if (idle) {
-            log().retire(snapshotZxid, snapshotZxid);
+            log().leaveFile(snapshotZxid);
             restarted();
         } else {
             log().roll();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class CachedValuesTest {
     private final MemoryStorage stored = new MemoryStorage();
-    private final CachedValues values = new CachedValues(stored, Set.of("ignored"));
+    private final CachedValues values = new CachedValues(stored, Set.of("ignored"), origin -> {});
 
     @Test
     void corruptMissingAndOutdatedValuesAreServedFromMemoryAndRewritten() {

@@ -1,5 +1,6 @@
 package io.zookit.integrity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -7,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,11 +58,75 @@ class DataRepairTest {
     @Test
     void aRecoveryThatFindsDamageIsRepeatedWithoutTheData() {
         files.corrupt("record 3");
-        DataRepair repair = site.open(MEMBER);
+        DataRepair repair = new DataRepair(files, site, MEMBER);
+        repair.open();
         long recovered =
                 repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));
         assertEquals(0, recovered);
         assertEquals(DataState.DAMAGED, repair.state());
+
+        assertFalse(repair.recheck(() -> {}));
+        assertEquals(OptionalLong.of(2), repair.readableZxid());
+        files.failures.clear();
+        assertTrue(repair.recheck(() -> {}));
+    }
+
+    /** A restart would only find the same damage again, and would keep the repair from starting. */
+    @Test
+    void aCheckThatCannotSeeTheDamageDoesNotEndTheWait() {
+        DataRepair repair = new DataRepair(files, site, MEMBER);
+        repair.open();
+        var unused = repair.recover(() -> {
+            if (repair.state() == DataState.OK) {
+                throw new CorruptStorageException("a record is not a transaction");
+            }
+            return "nothing";
+        });
+        assertFalse(repair.recheck(() -> {}));
+    }
+
+    @Test
+    void deletingTheFilesDoesNotEndTheWait() {
+        files.putText(StoredValues.COMMITTED, "9 a");
+        DataRepair repair = site.open(MEMBER);
+        files.values.clear();
+        assertFalse(repair.recheck(() -> {}));
+        files.addRecords(6, 9);
+        assertTrue(repair.recheck(() -> {}));
+    }
+
+    @Test
+    void aWaitingMemberKeepsItsOriginAndCommitFloorFromEitherRecord() {
+        files.putText(StoredValues.COMMITTED, "4 a");
+        files.snapshots.add(3L);
+        site.open(MEMBER).close();
+        files.putText(StoredValues.COMMITTED, "9 a");
+        assertEquals("9 a", committedOf(site.open(MEMBER)));
+        files.corrupt(StoredValues.COMMITTED);
+        assertEquals("3 a", committedOf(site.open(MEMBER)));
+    }
+
+    private static String committedOf(DataRepair repair) {
+        return new String(repair.storage().values().get(StoredValues.COMMITTED), UTF_8);
+    }
+
+    @Test
+    void aMemberWhoseFilesCannotBeMovedWaitsForAnotherAttempt() {
+        files.corrupt(StoredValues.COMMITTED);
+        site.movesFail = true;
+        DataRepair repair = site.open(MEMBER);
+        assertThrows(StorageException.class, repair::setAside);
+        assertEquals(DataState.DAMAGED, repair.state());
+
+        // The same holds for a restart after some of the files have been moved.
+        site.unfinished = Map.of(StoredValues.ACCEPTED_EPOCH, "7".getBytes(UTF_8));
+        repair = site.open(MEMBER);
+        assertEquals(DataState.DAMAGED, repair.state());
+
+        site.movesFail = false;
+        assertEquals(MemorySite.OLD_FILES, repair.setAside());
+        assertEquals(DataState.COPYING, repair.state());
+        assertEquals("7", site.current.text(StoredValues.ACCEPTED_EPOCH));
     }
 
     @Test

@@ -55,7 +55,7 @@ class DurablePositionTest {
 
     @Test
     void truncationLowersTheStoredPosition() {
-        PositionRecorder recorder = new PositionRecorder(new CachedValues(stored, Set.of()));
+        PositionRecorder recorder = new PositionRecorder(new CachedValues(stored, Set.of(), origin -> {}));
         recorder.reached(9);
         recorder.save();
         assertEquals(9, durableZxid());

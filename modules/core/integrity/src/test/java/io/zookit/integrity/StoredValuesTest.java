@@ -51,7 +51,7 @@ class StoredValuesTest {
         storage.putText(StoredValues.MEMBERSHIP, ONE_VOTER);
         assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("zkTool.sh force-quorum"));
         storage.putText(StoredValues.MEMBERSHIP, TWO_VOTERS);
-        assertTrue(read().remedy(new IntegrityOptions(1, true, true)).endsWith("copies theirs"));
+        assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("copies theirs"));
         assertTrue(read().remedy(new IntegrityOptions(1, true, false)).contains("zkTool.sh resync"));
         assertTrue(read().remedy(new IntegrityOptions(0, true, true)).contains("zkTool.sh salvage"));
     }

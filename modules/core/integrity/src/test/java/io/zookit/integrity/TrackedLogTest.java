@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TrackedLogTest {
     private final MemoryStorage storage = new MemoryStorage();
-    private final ActiveData data = ActiveData.of(storage, Set.of());
+    private final ActiveData data = ActiveData.of(storage, Set.of(), origin -> {});
     private final TrackedLog log = new TrackedLog(() -> data);
 
     private void append(long... zxids) {

@@ -20,6 +20,7 @@ import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -363,7 +364,18 @@ final class EnsembleReplicaAdapter implements EnsembleReplica, AutoCloseable {
 
     @Override
     public void setDataAside() {
-        var unused = stages.parts.repair().setAside();
+        try {
+            var unused = stages.parts.repair().setAside();
+        } catch (StorageException failure) {
+            if (!stages.parts.repair().state().awaitsRepair()) {
+                throw failure;
+            }
+        }
+    }
+
+    @Override
+    public void repairRefused(String reason) {
+        stages.parts.repair().leaderRejected(reason);
     }
 
     private void updateReadOnlyMode(Runnable update) {

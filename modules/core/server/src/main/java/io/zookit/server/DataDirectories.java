@@ -192,7 +192,7 @@ final class DataDirectories {
                                 + location
                                 + " contains none for the selected storage. Starting would serve an empty tree, so this server does not"
                                 + " start. Either select the storage that reads the data (plugin.storage=files for Apache's), or"
-                                + " convert the data (bin/zkTool.sh convert), or point dataDir to another directory to start empty.");
+                                + " convert the data (bin/zkTool.sh convert), or move that directory out of dataDir to start empty.");
             }
         }
     }

@@ -7,16 +7,22 @@ import io.zookit.integrity.Scrubber;
 import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.thread.Workers;
+import io.zookit.server.repair.DirectorySite;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.storage.StorageException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records the durable position of the log, and runs the {@link Scrubber} slowly enough that clients do not notice it. */
+/**
+ * Records the durable position of the log, and runs the {@link Scrubber} slowly enough that clients do not notice it. While a
+ * member waits for its repair, reads its files again.
+ */
 final class IntegrityJob implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
 
@@ -24,6 +30,11 @@ final class IntegrityJob implements JobRunner.Job {
 
     /** Each save costs two fsyncs. */
     private static final long SAVE_MILLIS = 2_000;
+
+    /** The pause between two checks of damaged files is at least this long, and a multiple of the time that one takes. */
+    private static final long RECHECK_MILLIS = 5_000;
+
+    private static final int RECHECK_IDLE_FACTOR = 10;
 
     private static final long SLICE_MILLIS = 5;
     private static final long PAUSE_MILLIS = 45;
@@ -38,7 +49,9 @@ final class IntegrityJob implements JobRunner.Job {
     private final Pipeline pipeline;
     private final ServerClock clock;
     private final Scrubber scrubber;
-    private final StorageFolders folders;
+    private final DirectorySite site;
+    private final Consumer<StorageException> onDirectoryReplaced;
+    private final Runnable onDamageGone;
     private final long intervalMillis;
     private final boolean adaptive;
 
@@ -48,12 +61,23 @@ final class IntegrityJob implements JobRunner.Job {
     private long nextCheckMillis;
     private long sliceEndMillis;
     private int failures;
+    private long nextRecheckMillis = Long.MIN_VALUE;
 
-    IntegrityJob(Config config, DataRepair repair, Pipeline pipeline, ServerClock clock) {
+    /** Each of the two callbacks ends the job, and must stop the server on another thread. */
+    IntegrityJob(
+            Config config,
+            DataRepair repair,
+            DirectorySite site,
+            Pipeline pipeline,
+            ServerClock clock,
+            Consumer<StorageException> onDirectoryReplaced,
+            Runnable onDamageGone) {
+        this.onDirectoryReplaced = onDirectoryReplaced;
+        this.onDamageGone = onDamageGone;
         this.repair = repair;
         this.pipeline = pipeline;
         this.clock = clock;
-        this.folders = new StorageFolders(config);
+        this.site = site;
         this.scrubber = new Scrubber(repair, pipeline::rewriteSnapshot, this::checkAborted);
         this.intervalMillis = TimeUnit.SECONDS.toMillis(config.number(INTERVAL_KEY));
         this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
@@ -72,13 +96,18 @@ final class IntegrityJob implements JobRunner.Job {
         if (current != null) {
             current.wake();
             current.join();
-            repair.savePosition(true);
+            if (hasSameDirectories()) {
+                repair.savePosition(true);
+            }
         }
     }
 
     @Override
     public long work() {
         saveIfDue();
+        if (!stopped && repair.state().awaitsRepair() && clock.monotonicMillis() >= nextRecheckMillis) {
+            recheck();
+        }
         if (clock.monotonicMillis() >= nextCheckMillis) {
             check();
         }
@@ -88,10 +117,39 @@ final class IntegrityJob implements JobRunner.Job {
     }
 
     private void saveIfDue() {
-        if (clock.monotonicMillis() >= nextSaveMillis) {
+        if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
             repair.savePosition(pipeline.isStandalone());
             nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
         }
+    }
+
+    private boolean hasSameDirectories() {
+        try {
+            site.requireSameDirectories();
+            return true;
+        } catch (StorageException replaced) {
+            if (!stopped) {
+                stopped = true;
+                onDirectoryReplaced.accept(replaced);
+            }
+            return false;
+        }
+    }
+
+    private void recheck() {
+        long beganMillis = clock.monotonicMillis();
+        try {
+            if (hasSameDirectories() && repair.recheck(this::checkStopped)) {
+                stopped = true;
+                onDamageGone.run();
+            }
+        } catch (CancellationException aborted) {
+            LOG.debug("The check of the damaged files has ended: {}", aborted.getMessage());
+        } catch (RuntimeException failure) {
+            LOG.warn("Cannot check the damaged files again: {}. Retrying later", failure.toString());
+        }
+        long nowMillis = clock.monotonicMillis();
+        nextRecheckMillis = nowMillis + Math.max(RECHECK_MILLIS, RECHECK_IDLE_FACTOR * (nowMillis - beganMillis));
     }
 
     private void check() {
@@ -100,7 +158,10 @@ final class IntegrityJob implements JobRunner.Job {
         long restMillis = intervalMillis;
         try {
             checkAborted();
-            folders.restore();
+            if (!hasSameDirectories()) {
+                return;
+            }
+            site.restoreDirectories();
             failures = scrubber.run(this::throttle) ? 0 : Math.min(failures + 1, DOUBLINGS_MAX);
             restMillis <<= failures;
             if (adaptive && repair.state() == DataState.OK) {
@@ -120,6 +181,12 @@ final class IntegrityJob implements JobRunner.Job {
             saveIfDue();
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             sliceEndMillis = clock.monotonicMillis() + SLICE_MILLIS;
+        }
+    }
+
+    private void checkStopped() {
+        if (stopped) {
+            throw new CancellationException("the server is stopping");
         }
     }
 

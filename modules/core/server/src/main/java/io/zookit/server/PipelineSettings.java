@@ -11,7 +11,6 @@ import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
-import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateRule;
 import io.zookit.pipeline.limits.RateRules;
@@ -22,6 +21,7 @@ import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.storage.StorageSelection;
 import java.util.List;
@@ -34,11 +34,6 @@ import java.util.stream.Stream;
 final class PipelineSettings {
     private static final int REQUESTS_MIN = 4;
     private static final int REQUESTS_MAX = 1 << 20;
-    /**
-     * The default minimum free disk space (the <em>floor</em>) for a small tree: enough for a few snapshots and many
-     * thousands of deletions.
-     */
-    private static final long FREE_SPACE_BYTES_MIN = 16L << 20;
 
     /**
      * The minimum time without a leader before read-only mode starts. It is longer than a normal election, so that an
@@ -165,7 +160,7 @@ final class PipelineSettings {
                 staleness(config),
                 whole(config, "limits.watchesPerConnection"),
                 whole(config, "limits.ephemeralsPerSession"),
-                freeSpaceFloor(config),
+                IntegritySettings.freeSpaceFloor(config),
                 connectionRate(config),
                 new RateRules(
                         rates(config, RateLine.PATHS),
@@ -203,14 +198,6 @@ final class PipelineSettings {
         return RateLine.all(config, kind).stream()
                 .map(line -> new RateRule(line.key(), line.perSecond(), line.name()))
                 .toList();
-    }
-
-    /** Returns the free-space floor. A configured value is used exactly; the default scales with the data size. */
-    private static FreeSpaceFloor freeSpaceFloor(Config config) {
-        long bytes = config.number("limits.freeSpaceFloorBytes");
-        return config.entry("limits.freeSpaceFloorBytes").isPresent()
-                ? FreeSpaceFloor.fixed(bytes)
-                : new FreeSpaceFloor(FREE_SPACE_BYTES_MIN, bytes);
     }
 
     /** Returns the checks for stale requests. They apply only if request throttling is enabled. */

@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,14 +32,33 @@ final class SessionSecret {
     private static final String NAME = "sessionSecret";
     private static final int BYTES = 32;
 
-    private SessionSecret() {}
+    private final SessionPasswords passwords;
+
+    /** A secret that has been generated, and is not stored yet. */
+    private byte @Nullable [] unsaved;
 
     /**
-     * Returns the scheme by which this server creates and verifies session passwords.
+     * Reads or generates the secret, and writes nothing.
      *
      * @throws StartException if the secret file or {@code session.secretUse} is invalid
      */
-    static SessionPasswords passwords(Config config, ValueStore values) {
+    SessionSecret(Config config, ValueStore values) {
+        passwords = select(config, values);
+    }
+
+    /** Returns the scheme by which this server creates and verifies session passwords. */
+    SessionPasswords passwords() {
+        return passwords;
+    }
+
+    /** Stores a generated secret. Call this before the first session is created. */
+    void save(ValueStore values) {
+        if (unsaved != null) {
+            values.put(NAME, unsaved);
+        }
+    }
+
+    private SessionPasswords select(Config config, ValueStore values) {
         Optional<SessionPasswords> configured = configured(config);
         if (configured.isPresent()) {
             return configured.get();
@@ -79,15 +99,15 @@ final class SessionSecret {
         return SessionPasswords.compatible();
     }
 
-    /** Reads the stored secret, or generates and stores one if there is none. */
-    private static byte[] drawn(ValueStore values) {
+    /** Reads the stored secret, or generates one if there is none. */
+    private byte[] drawn(ValueStore values) {
         byte[] stored = values.get(NAME);
         if (stored != null) {
             return stored;
         }
         byte[] drawn = new byte[BYTES];
         new SecureRandom().nextBytes(drawn);
-        values.put(NAME, drawn);
+        unsaved = drawn;
         return drawn;
     }
 

@@ -34,6 +34,7 @@ import io.zookit.wire.ProductVersion;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -64,10 +65,13 @@ public final class ZookitServer implements AutoCloseable {
     /** The duration of recovery after which the server starts responding to liveness probes on the client port. */
     private static final long RECOVERY_PORT_MILLIS = 1_000;
 
-    private final ClosingStack running = new ClosingStack();
+    /** What outlives a {@link #restart}. */
+    private final ClosingStack attachments = new ClosingStack();
+
+    private volatile ClosingStack running = new ClosingStack();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private final ServerWatch watched = new ServerWatch();
-    private final StallMonitor stalls = new StallMonitor(LOG::warn);
+    private volatile ServerWatch watched = new ServerWatch();
+    private volatile StallMonitor stalls = new StallMonitor(LOG::warn);
     private final String name;
     private final AuditLog audit;
     private volatile Supplier<InetSocketAddress> clientAddress = () -> InetSocketAddress.createUnresolved("none", 0);
@@ -80,6 +84,11 @@ public final class ZookitServer implements AutoCloseable {
     private volatile @Nullable Plugins plugins;
     /** The failure that stopped the server, or null if there was none. */
     private volatile @Nullable Throwable reason;
+
+    /** Guarded by {@link #stopped}, like the next field. */
+    private boolean closing;
+
+    private @Nullable Thread restarter;
 
     private ZookitServer(String name, AuditLog audit) {
         this.name = name;
@@ -159,7 +168,11 @@ public final class ZookitServer implements AutoCloseable {
         plugins.startAuthentication(running);
 
         DataDirectories.prepare(config);
-        DataRepair repair = openData(config, source, surroundings, plugins);
+        DirectorySite site = new DirectorySite(
+                config,
+                surroundings.clock(),
+                () -> GuardedStorage.of(Plugins.loadStorage(config, plugins.loaded(), surroundings)));
+        DataRepair repair = openData(config, site, source, surroundings, plugins);
         Storage storage = repair.storage();
         LOG.info("Using the data in {}", storage.location());
         LocalToolJobs tools = new LocalToolJobs();
@@ -170,7 +183,15 @@ public final class ZookitServer implements AutoCloseable {
         ServerIdentity identity = ServerIdentity.of(config);
         InProcessTransport transport = new InProcessTransport(sockets);
         ThreadWorkers workers = new ThreadWorkers(role -> new NamedThreads(name, role));
-        Pipeline pipeline = recovered(config, identity, plugins, repair, transport, surroundings, workers);
+        AtomicReference<Config> inEffect = new AtomicReference<>(config);
+        Pipeline pipeline = recovered(
+                config,
+                identity,
+                () -> pipeline(inEffect, identity, plugins, repair, transport, surroundings, workers));
+        if (!repair.state().awaitsRepair()) {
+            DataDirectories.claim(config, storage);
+        }
+        site.watchDirectories();
         role = pipeline::role;
         clientAddress = pipeline::clientAddress;
         secureClientAddress = pipeline::secureClientAddress;
@@ -179,7 +200,14 @@ public final class ZookitServer implements AutoCloseable {
         SnapshotRequestWatcher snapshotRequests =
                 new SnapshotRequestWatcher(new SnapshotRequestFile(config.dataDir()), pipeline::takeSnapshotToReclaim);
         running.push(snapshotRequests::stop);
-        IntegrityJob integrity = new IntegrityJob(config, repair, pipeline, surroundings.clock());
+        IntegrityJob integrity = new IntegrityJob(
+                config,
+                repair,
+                site,
+                pipeline,
+                surroundings.clock(),
+                replaced -> fail("The check of the data directories", replaced),
+                () -> restart(inEffect::get, source));
         running.push(integrity::stop);
         running.push(pipeline::close);
         running.push(transport::close);
@@ -225,27 +253,62 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /** Opens the storage. If the data of an ensemble member is damaged, an empty storage takes its place. */
-    private DataRepair openData(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
+    private DataRepair openData(
+            Config config, DirectorySite site, PluginSource source, Surroundings surroundings, Plugins plugins) {
         boolean repairable = plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair();
-        DataRepair repair = new DataRepair(
-                GuardedStorage.of(plugins.storage()),
-                new DirectorySite(
-                        config,
-                        surroundings.clock(),
-                        () -> GuardedStorage.of(Plugins.loadStorage(config, plugins.loaded(), surroundings))),
-                IntegritySettings.of(config, repairable));
+        DataRepair repair =
+                new DataRepair(GuardedStorage.of(plugins.storage()), site, IntegritySettings.of(config, repairable));
         running.push(repair::close);
         repair.open();
-        return repair.recover(() -> {
-            if (!repair.state().awaitsRepair()) {
+        return repair.read(() -> {
+            // A member that awaits the leader's data cannot serve older data.
+            if (repair.state().isTrusted()) {
                 DataDirectories.refuseForeignData(
                         config,
                         repair.storage(),
                         new StorageComparison(config, other -> Plugins.loadStorage(other, source, surroundings)));
-                DataDirectories.claim(config, repair.storage());
             }
             return repair;
         });
+    }
+
+    /** Replaces all components on a new thread. A member that waits for its repair has built them on an empty storage. */
+    private void restart(Supplier<Config> config, PluginSource source) {
+        LOG.warn("The files that were damaged are intact again. Restarting the server with them");
+        Runnable restart = () -> {
+            try {
+                watched.ends("the server restarts", true);
+                closeComponents();
+                running = new ClosingStack();
+                watched = new ServerWatch();
+                stalls = new StallMonitor(LOG::warn);
+                run(config.get(), source);
+            } catch (RuntimeException | Error failure) {
+                fail("The restart", failure);
+            }
+        };
+        synchronized (stopped) {
+            if (!closing) {
+                restarter = new NamedThreads(name, "restart").newThread(restart);
+                restarter.start();
+            }
+        }
+    }
+
+    /** Prevents a restart, and waits for one that has begun. */
+    private void endRestarts() {
+        Thread thread;
+        synchronized (stopped) {
+            closing = true;
+            thread = restarter;
+        }
+        try {
+            if (thread != null) {
+                thread.join();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /**
@@ -275,14 +338,7 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /** Recovers the stored state and builds the pipeline, responding to liveness probes in the meantime. */
-    private Pipeline recovered(
-            Config config,
-            ServerIdentity identity,
-            Plugins plugins,
-            DataRepair repair,
-            InProcessTransport transport,
-            Surroundings surroundings,
-            ThreadWorkers workers) {
+    private Pipeline recovered(Config config, ServerIdentity identity, Supplier<Pipeline> pipeline) {
         Optional<RecoveryPort> port = identity.clients()
                 .filter(address -> address.getPort() != 0)
                 .map(address -> new RecoveryPort(
@@ -293,20 +349,22 @@ public final class ZookitServer implements AutoCloseable {
                         new NamedThreads(name, "recovery-port")));
         port.ifPresent(RecoveryPort::start);
         try {
-            return pipeline(config, identity, plugins, repair, transport, surroundings, workers);
+            return pipeline.get();
         } finally {
             port.ifPresent(RecoveryPort::close);
         }
     }
 
     private Pipeline pipeline(
-            Config config,
+            AtomicReference<Config> inEffect,
             ServerIdentity identity,
             Plugins plugins,
             DataRepair repair,
             InProcessTransport transport,
             Surroundings surroundings,
             ThreadWorkers workers) {
+        Config config = Objects.requireNonNull(inEffect.get());
+        SessionSecret secret = new SessionSecret(config, repair.storage().values());
         Function<String, ThreadFactory> threads = role -> new NamedThreads(name, role);
         PipelineParts parts = new PipelineParts(
                 transport,
@@ -323,13 +381,18 @@ public final class ZookitServer implements AutoCloseable {
                 threads,
                 workers,
                 new SessionIds(identity.serverId(), surroundings.clock().wallMillis()),
-                SessionSecret.passwords(config, repair.storage().values()),
+                secret.passwords(),
                 watched.recovery(),
                 this::fail,
                 audit);
-        AtomicReference<Config> inEffect = new AtomicReference<>(config);
         ServerMachine machine = machine(inEffect::get, identity, plugins);
         Pipeline pipeline = new Pipeline(parts, PipelineSettings.of(config, machine));
+        try {
+            secret.save(repair.storage().values());
+        } catch (RuntimeException failure) {
+            pipeline.close();
+            throw failure;
+        }
         reloader = new ServerReloader(inEffect, plugins, pipeline, machine);
         pipeline.reloader(reloader);
         return pipeline;
@@ -352,7 +415,7 @@ public final class ZookitServer implements AutoCloseable {
     /** Adds an action that runs at the start of the shutdown, while the data directory is still locked. */
     void closeFirst(Runnable action) {
         try {
-            running.push(action::run);
+            attachments.push(action::run);
         } catch (IllegalStateException alreadyStopped) {
             action.run();
         }
@@ -360,7 +423,7 @@ public final class ZookitServer implements AutoCloseable {
 
     /** Returns the reloader of the configuration file. */
     ConfigReloader reloader() {
-        return reloader;
+        return (dryRun, sessionId) -> reloader.reload(dryRun, sessionId);
     }
 
     /**
@@ -472,6 +535,14 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     private void closeRunning() {
+        try {
+            attachments.close();
+        } finally {
+            closeComponents();
+        }
+    }
+
+    private void closeComponents() {
         Plugins made = plugins;
         if (made == null) {
             running.close();
@@ -486,6 +557,7 @@ public final class ZookitServer implements AutoCloseable {
      */
     @Override
     public void close() {
+        endRestarts();
         watched.ends("the server stops", true);
         try {
             closeRunning();

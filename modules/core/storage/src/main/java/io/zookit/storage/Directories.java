@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
-/** Makes changes of directories durable. */
+/** Changes directories, durably unless a method states otherwise. */
 public final class Directories {
     private Directories() {}
 
@@ -25,6 +27,17 @@ public final class Directories {
         Files.writeString(unfinished, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         Files.move(unfinished, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         force(directory);
+    }
+
+    /** Deletes a directory and its contents, if it exists. Not durable. */
+    public static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     /** Syncs the names in a directory. If the volume cannot, the storage warns when it syncs its own. */

@@ -1,10 +1,15 @@
 package io.zookit.storage;
 
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.ExclusiveFileLock;
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.framed.FramedStorage;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -12,22 +17,39 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Creates and locks the two directories of a storage while it is open, and reports their free space. */
+/**
+ * A {@link FramedStorage} in its two directories. Creates and locks them, reports their free space, and keeps the damage that
+ * the engine has reported visible across a restart.
+ */
 final class LockedStorage implements ForwardingStorage {
-    private static final String LOCK = "zookit.lock";
+    private static final Logger LOG = LoggerFactory.getLogger(LockedStorage.class);
+    private static final String LOCK = StorageAdapters.LOCK_FILE;
 
-    private final Storage wrapped;
+    /** Exists once a write has found damage. An engine may open and read such files, but fail again at the next write. */
+    private static final String DAMAGE = "zookit.damaged";
+
+    private final Supplier<ByteStorage> engines;
     private final Path data;
     private final Path log;
+    private final ServerClock clock;
+    private final FramedStorage wrapped;
     private final Deque<ExclusiveFileLock> locks = new ArrayDeque<>();
     private volatile boolean sharesVolume = true;
+    private volatile @Nullable IntactStore intactStore;
 
-    LockedStorage(Storage wrapped, Path data, Path log) {
-        this.wrapped = wrapped;
+    LockedStorage(Supplier<ByteStorage> engines, Path data, Path log, ServerClock clock) {
+        this.engines = engines;
         this.data = data;
         this.log = log;
+        this.clock = clock;
+        this.wrapped = new FramedStorage(engines.get(), data, log, clock, this::recordDamage);
     }
 
     @Override
@@ -36,7 +58,64 @@ final class LockedStorage implements ForwardingStorage {
     }
 
     @Override
+    public synchronized Optional<Storage> lockedView() {
+        lock();
+        return Optional.of(new ForwardingStorage() {
+            @Override
+            public Storage wrapped() {
+                return LockedStorage.this;
+            }
+
+            @Override
+            public void open() {
+                openForReading();
+            }
+
+            @Override
+            public void close() {}
+        });
+    }
+
+    @Override
     public synchronized void open() {
+        if (locks.isEmpty()) {
+            lock();
+            openForReading();
+        }
+        wrapped.open();
+    }
+
+    private synchronized void openForReading() {
+        try {
+            wrapped.openForReading();
+        } catch (StorageException failure) {
+            if (failure.isDamage() && wrapped.archive().isEmpty()) {
+                wrapped.close();
+                intactStore = IntactStore.open(engines, data, log, clock);
+            }
+            throw failure;
+        }
+        if (Files.exists(data.resolve(DAMAGE))) {
+            throw new CorruptStorageException("the engine has found its files in " + location()
+                    + " damaged during a write; see " + data.resolve(DAMAGE));
+        }
+    }
+
+    private void recordDamage(CorruptStorageException damage) {
+        try {
+            Directories.replaceFile(data, DAMAGE, damage.getMessage() + "\n");
+        } catch (IOException failure) {
+            LOG.error("Cannot record the damage in {}: {}. A restart may not notice it", data, failure.toString());
+        }
+    }
+
+    @Override
+    public Optional<StorageArchive> archive() {
+        IntactStore intact = intactStore;
+        return intact == null ? wrapped.archive() : intact.storage().archive();
+    }
+
+    private void lock() {
         if (Files.exists(data.resolve(LOCK)) && !Files.isDirectory(log)) {
             throw new StorageException(
                     "the log directory " + log + " is missing, although " + data
@@ -53,7 +132,6 @@ final class LockedStorage implements ForwardingStorage {
             throw new StorageException(
                     "cannot create and lock " + location() + ": " + e + "; make the server's user the owner", e);
         }
-        wrapped.open();
     }
 
     /** See {@link StorageAdapters#isInUse}. A lock that this user may not take counts as free. */
@@ -110,7 +188,9 @@ final class LockedStorage implements ForwardingStorage {
 
     @Override
     public synchronized void close() {
-        try {
+        IntactStore intact = intactStore;
+        intactStore = null;
+        try (intact) {
             wrapped.close();
         } finally {
             while (!locks.isEmpty()) {

@@ -9,13 +9,15 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.storage.codec.EncodedStorage;
-import io.zookit.storage.framed.FramedStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
 /** Builds what the server provides on top of any storage plugin. */
 public final class StorageAdapters {
+    /** The lock file in each directory of a {@link ByteStorage}. */
+    public static final String LOCK_FILE = "zookit.lock";
+
     private StorageAdapters() {}
 
     /** Creates the unopened storage of a plugin. A plugin that keeps only bytes gets the server's formats on top. */
@@ -25,8 +27,11 @@ public final class StorageAdapters {
         }
         Path data = context.dataDirectory().resolve(provider.id());
         Path log = context.logDirectory().resolve(provider.id() + "-log");
-        ByteStorage plugin = Objects.requireNonNull(bytes.byteStorage(context), "byteStorage returned null");
-        return new LockedStorage(new FramedStorage(plugin, data, log, context.clock()), data, log);
+        return new LockedStorage(
+                () -> Objects.requireNonNull(bytes.byteStorage(context), "byteStorage returned null"),
+                data,
+                log,
+                context.clock());
     }
 
     /** Returns whether another process has opened a {@link ByteStorage} in a directory, or directly below it. */

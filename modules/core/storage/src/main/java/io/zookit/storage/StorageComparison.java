@@ -50,7 +50,7 @@ public final class StorageComparison {
         directories.add(config.dataLogDir());
         for (Path directory : directories) {
             for (StoredData data : StoredData.in(directory)) {
-                if (!data.storage().isEmpty() && !data.storage().equals(chosen) && !own.contains(data.folder())) {
+                if (!data.storage().equals(chosen) && !own.contains(data.folder())) {
                     others.computeIfAbsent(data.storage(), id -> new ArrayList<>())
                             .add(data);
                 }
@@ -151,9 +151,8 @@ public final class StorageComparison {
     /** Opens another storage with its plugin to determine its extent. */
     private StoredExtent extentOf(String storage) {
         Config other = StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir());
-        try (Storage opened = loader.apply(other)) {
+        try (Storage opened = new UnchangedStorage(loader.apply(other))) {
             opened.open();
-            opened.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
             return StoredExtent.of(opened);
         }
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the selected storage from the inside out: the storage plugin, its codecs, and then its wrappers. Used once. */
@@ -71,7 +72,18 @@ public final class StorageStack {
     /** Creates the subdirectories of an encoded storage before it is opened. */
     private record Nested(Storage wrapped, List<Path> paths) implements ForwardingStorage {
         @Override
+        public Optional<Storage> lockedView() {
+            createDirectories();
+            return wrapped.lockedView();
+        }
+
+        @Override
         public void open() {
+            createDirectories();
+            wrapped.open();
+        }
+
+        private void createDirectories() {
             for (Path directory : paths) {
                 try {
                     Directories.create(directory);
@@ -79,7 +91,6 @@ public final class StorageStack {
                     throw new StorageException("cannot create " + directory + ": " + e, e);
                 }
             }
-            wrapped.open();
         }
     }
 }

@@ -29,20 +29,23 @@ public record StoredData(Path folder, long newestName) {
     private static final String APACHE_FOLDER = "version-2";
 
     private static final String APACHE_STORAGE = "files";
-    private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9-]*)-[0-9]+");
+
+    /** The rule of {@code zkFolders.sh}. Names such as {@code backup-20260131} and {@code version-2-1} are an operator's copies. */
+    private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)-[0-9]{1,3}");
+
     private static final Pattern FILE =
             Pattern.compile("(?:log\\.([0-9a-fA-F]{1,16})|snapshot\\.([0-9a-fA-F]{1,16})(?:\\.gz|\\.snappy)?)");
 
     /**
-     * Returns the subdirectories that contain log or snapshot files, sorted by name. Unreadable ones, such as a
-     * volume's {@code lost+found}, are skipped.
+     * Returns the subdirectories that are named after a storage and contain log or snapshot files, sorted by name.
+     * Unreadable ones are skipped.
      *
      * @throws IOException if the directory itself cannot be read
      */
     public static List<StoredData> in(Path directory) throws IOException {
         List<StoredData> found = new ArrayList<>();
         for (Path folder : list(directory)) {
-            if (!Files.isDirectory(folder)) {
+            if (new StoredData(folder, -1).storage().isEmpty() || !Files.isDirectory(folder)) {
                 continue;
             }
             long newest = -1;

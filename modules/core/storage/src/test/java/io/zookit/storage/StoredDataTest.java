@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredDataTest {
     @Test
     void eachStorageHasItsFolder(@TempDir Path directory) throws IOException {
-        for (String folder : new String[] {"version-2", "mapdb-2", "mapdb-10", "mapdb-1", "logs"}) {
+        for (String folder : new String[] {
+            "version-2", "mapdb-2", "version-2-1", "mapdb-10", "mapdb-20260131", "mapdb-1", "mapdb-1.bak", "logs"
+        }) {
             Files.createDirectory(directory.resolve(folder));
         }
         Files.createFile(directory.resolve("journal-1"));

@@ -2,6 +2,7 @@ package io.zookit.disk;
 
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -56,7 +57,7 @@ public final class LogPlace {
                 corrupt = !text.equals(configured)
                         && (text.isEmpty() || text.chars().anyMatch(c -> c < ' ' || c == '\uFFFD'));
             }
-        } catch (CorruptStorageException tooLong) {
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
             noted = "";
             corrupt = true;
         }

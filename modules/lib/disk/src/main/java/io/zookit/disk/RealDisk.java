@@ -4,6 +4,7 @@ import com.sun.nio.file.ExtendedOpenOption;
 import io.zookit.spi.storage.DirectorySync;
 import io.zookit.spi.storage.ExclusiveFileLock;
 import io.zookit.spi.storage.FreeSpace;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -67,7 +68,7 @@ public final class RealDisk implements DiskCalls {
         if (blocks && directIo && supportsDirectIo(file.toAbsolutePath().resolveSibling(""))) {
             options.add(ExtendedOpenOption.DIRECT);
         }
-        return new ChannelFile(FileChannel.open(file, options));
+        return new ChannelFile(file, FileChannel.open(file, options));
     }
 
     @Override
@@ -77,10 +78,12 @@ public final class RealDisk implements DiskCalls {
         }
         // The permissions apply only to a new file, and another user may have an existing one open.
         Files.deleteIfExists(file);
-        return new ChannelFile(FileChannel.open(
+        return new ChannelFile(
                 file,
-                Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
-                PosixFilePermissions.asFileAttribute(OWNER_ONLY)));
+                FileChannel.open(
+                        file,
+                        Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
+                        PosixFilePermissions.asFileAttribute(OWNER_ONLY)));
     }
 
     @Override
@@ -232,18 +235,31 @@ public final class RealDisk implements DiskCalls {
     }
 
     /** A file accessed through a file channel. */
-    private record ChannelFile(FileChannel channel) implements DiskFile {
+    private record ChannelFile(Path path, FileChannel channel) implements DiskFile {
         @Override
         public int read(ByteBuffer into, long offset) throws IOException {
             int total = 0;
             while (into.hasRemaining()) {
-                int count = channel.read(into, offset + total);
+                int count = readWithRetry(into, offset + total);
                 if (count < 0) {
                     break;
                 }
                 total += count;
             }
             return total;
+        }
+
+        /** Repeats a failed read, because one error of a network volume must not count as damage. */
+        private int readWithRetry(ByteBuffer into, long offset) throws IOException {
+            try {
+                return channel.read(into, offset);
+            } catch (IOException failure) {
+                if (!UnreadableStorageException.isDeviceError(failure)) {
+                    throw failure;
+                }
+                LOGGER.warn("A read of {} failed at offset {}: {}. Retrying", path, offset, failure.getMessage());
+                return channel.read(into, offset);
+            }
         }
 
         @Override

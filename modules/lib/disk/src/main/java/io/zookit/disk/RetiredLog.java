@@ -1,6 +1,5 @@
 package io.zookit.disk;
 
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
@@ -87,10 +86,10 @@ public final class RetiredLog {
 
     /**
      * Returns whether a truncation that cannot read its last record may retire the whole log instead. That loses nothing
-     * if the record's file is corrupt or missing, and a valid snapshot has exactly its zxid.
+     * if the record's file is damaged or missing, and a valid snapshot has exactly its zxid.
      */
     public boolean canReplaceLog(long zxid, StorageException failure) {
-        return (failure instanceof CorruptStorageException || failure.getCause() instanceof NoSuchFileException)
+        return (failure.isDamage() || failure.getCause() instanceof NoSuchFileException)
                 && snapshots.zxids().contains(zxid)
                 && SnapshotStore.verify(snapshots, zxid, () -> {}).isEmpty();
     }

@@ -6,6 +6,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     public final void read(long zxid, SnapshotSink sink) {
         try {
             readFile(zxid, sink);
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             verified.remove(zxid);
             throw corrupt;
         }

@@ -37,11 +37,14 @@ public final class StorageDirectories implements AutoCloseable {
     }
 
     /**
-     * Creates any missing directories and locks them. Called once.
+     * Creates any missing directories and locks them, unless they are locked already.
      *
      * @throws StorageException if a directory is not writable or is in use
      */
     public void lock() {
+        if (logPlace != null && !open.isEmpty()) {
+            return;
+        }
         DirectoryLock first = acquire(configuredData);
         data = first;
         new LogPlace(disk, data(), configuredLog).requireDirectory();

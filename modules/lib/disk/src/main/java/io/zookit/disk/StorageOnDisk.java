@@ -8,6 +8,7 @@ import io.zookit.spi.storage.ValueStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,16 @@ public abstract class StorageOnDisk implements Storage {
         new RetiredLog(directories.disk(), directories.configuredLog(), files.snapshots())
                 .purgeBefore(kept.size() < count ? 0 : kept.get(kept.size() - 1) + 1);
         return true;
+    }
+
+    /** Returns the {@link #readOnlyView}, if there is one. */
+    @Override
+    public Optional<Storage> lockedView() {
+        Optional<Storage> view = readOnlyView();
+        if (view.isPresent()) {
+            directories.lock();
+        }
+        return view;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.zookit.ensemble;
 
 import io.zookit.model.Zxid;
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
@@ -98,7 +97,7 @@ final class LogSender implements Outgoing {
         } catch (StorageException e) {
             LOG.error("Cannot send the log after zxid {} to a learner: {}", Zxid.text(previous), e.getMessage());
             bridge.report(node -> node.logIsUnreadable(link));
-            if (e instanceof CorruptStorageException) {
+            if (e.isDamage()) {
                 // A leader without a quorum cannot take a new snapshot, but its stored one may cover the damage.
                 long snapshotZxid = history.newestSnapshot();
                 bridge.report(node -> node.purged(snapshotZxid));

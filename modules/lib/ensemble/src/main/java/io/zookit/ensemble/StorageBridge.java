@@ -145,8 +145,16 @@ final class StorageBridge implements StorageEffects {
         store(() -> {
             values.cancel(ValueWriter.Value.SETTLED_MEMBERSHIP);
             replica.setDataAside();
+            if (history.unsynced() == Unsynced.DAMAGED) {
+                report(ZabNode::repairFailed);
+            }
             report(node -> node.truncated(0));
         });
+    }
+
+    @Override
+    public void repairRefused(String reason) {
+        replica.repairRefused(reason);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
@@ -282,7 +283,7 @@ public final class StoredHistory {
         try {
             SnapshotInspector.read(storage.snapshots(), zxid, () -> {});
             return true;
-        } catch (CorruptStorageException damaged) {
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
             return false;
         }
     }
@@ -309,7 +310,7 @@ public final class StoredHistory {
         try {
             long after = afterZxid();
             return new History(after, last, epochEnds(after, last));
-        } catch (CorruptStorageException damaged) {
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
             // Recovery has read the log after the snapshot, so the damage is in an older part.
             long after = Math.min(newestSnapshot(), last);
             LOG.warn(
@@ -355,7 +356,7 @@ public final class StoredHistory {
             while (previous < throughZxid && reader.next() && History.follows(reader.zxid(), previous)) {
                 previous = reader.zxid();
             }
-        } catch (CorruptStorageException damaged) {
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
             LOG.warn("The log after zxid {} cannot be sent to learners: {}", Zxid.text(previous), damaged.getMessage());
         }
         return previous >= throughZxid;

@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
@@ -94,7 +95,7 @@ public final class StoredMembership {
     public Recovered recover(Membership newest, long snapshotZxid) {
         try {
             return recover(newest, snapshotZxid, settledZxid());
-        } catch (CorruptStorageException damaged) {
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
             LOG.warn(
                     "An old part of the log is damaged: {}. Reading the membership from the snapshot",
                     damaged.getMessage());
@@ -144,7 +145,7 @@ public final class StoredMembership {
             byte[] config =
                     SnapshotInspector.read(storage.snapshots(), zxid, () -> {}).config();
             return config == null || config.length == 0 ? logged : Membership.parse(config);
-        } catch (CorruptStorageException | MembershipFormatException e) {
+        } catch (CorruptStorageException | UnreadableStorageException | MembershipFormatException e) {
             LOG.warn(
                     "Cannot read the membership in the snapshot at zxid {} ({}); using the one in the log",
                     Zxid.text(zxid),

@@ -7,6 +7,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,7 +114,7 @@ final class ArchivedLog {
                             .toList(),
                     segment);
             return new Entry(segment, summary, false);
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             return new Entry(segment, new SegmentSummary(List.of(), 0, 0, corrupt.getMessage()), false);
         }
     }

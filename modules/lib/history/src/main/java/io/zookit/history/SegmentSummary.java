@@ -2,6 +2,7 @@ package io.zookit.history;
 
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ record SegmentSummary(
                 time = Writes.timeMillis(reader);
                 timeMax = Math.max(timeMax, time);
             }
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             corruption = String.valueOf(corrupt.getMessage());
         }
         if (first != 0) {

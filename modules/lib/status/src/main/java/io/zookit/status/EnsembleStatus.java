@@ -164,6 +164,8 @@ public record EnsembleStatus(
         fields.put("history_seconds", report.number(Field.HISTORY_SECONDS));
         fields.put("diverged", member.diverged());
         fields.put("integrity", report.text(Field.INTEGRITY));
+        Long readable = report.number(Field.READABLE_ZXID);
+        fields.put("readable_zxid", readable == null ? null : Zxid.text(readable));
         fields.put("write", report.text(Field.WRITE));
         fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
         fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));

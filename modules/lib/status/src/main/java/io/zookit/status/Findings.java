@@ -1,5 +1,6 @@
 package io.zookit.status;
 
+import io.zookit.model.Zxid;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
 import java.time.Duration;
@@ -40,12 +41,20 @@ final class Findings {
     private static String withoutLeader(MemberStatus report) {
         String integrity = String.valueOf(report.text(Field.INTEGRITY));
         return switch (integrity) {
-            case "damaged", "diverged" ->
-                "has " + integrity + " data and serves no clients. Its repair is waiting because "
-                        + report.text(Field.REPAIR_OBSTACLE);
+            case "damaged", "diverged" -> awaitingRepair(report, integrity);
             case "copying" -> "has incomplete data, and serves no clients until it has copied a leader's";
             default -> "is running but has no leader";
         };
+    }
+
+    private static String awaitingRepair(MemberStatus report, String integrity) {
+        Long readable = report.number(Field.READABLE_ZXID);
+        return "has " + integrity + " data"
+                + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
+                + " and serves no clients. Its repair is waiting because " + report.text(Field.REPAIR_OBSTACLE)
+                + (integrity.equals("damaged")
+                        ? ". If its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored"
+                        : "");
     }
 
     private static Optional<String> certificate(MemberStatus report) {

@@ -63,6 +63,8 @@ public final class MemberStatus {
         INTEGRITY,
         /** Why a member with damaged or diverged data has not started its repair. */
         REPAIR_OBSTACLE,
+        /** The zxid up to which such a member's files can be read. */
+        READABLE_ZXID,
         /** The time for which the transaction log has made no progress. */
         LOG_STALL_MILLIS,
         /** The time until the first of the member's certificates expires; negative after that. */

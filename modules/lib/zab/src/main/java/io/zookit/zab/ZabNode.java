@@ -428,9 +428,17 @@ public final class ZabNode {
     /** Reports that this server's data differs from that of a quorum. The node leaves its role until it is repaired. */
     public void dataDiverged() {
         if (isRunning() && !election.eligibility().isDamaged()) {
+            election.repairProof().recordHistory();
             election.eligibility().distrustData();
             election.vote(Vote.NONE);
             roles.startElection("the data of this server has diverged");
+        }
+    }
+
+    /** Reports that the data could not be set aside. The node waits for another attempt. */
+    public void repairFailed() {
+        if (isRunning()) {
+            election.eligibility().distrustData();
         }
     }
 

@@ -496,6 +496,11 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     @Override
+    public void repairRefused(String reason) {
+        effects.add("keep the data: " + reason);
+    }
+
+    @Override
     public void setDataAside() {
         effects.add("set the data aside");
     }

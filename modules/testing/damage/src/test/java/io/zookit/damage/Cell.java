@@ -16,7 +16,8 @@ import java.util.TreeSet;
  */
 record Cell(String file, FileDamage damage, byte[] older, boolean harmless) {
     void apply(Server server) throws IOException {
-        damage.apply(server.dataDir.resolve(file), older);
+        server.disk.recover();
+        damage.apply(server, file, older);
     }
 
     @Override

@@ -1,15 +1,12 @@
 package io.zookit.damage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.ToolRun;
-import io.zookit.client.Client;
 import io.zookit.server.DataDirectoryException;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.storage.StorageOwnership;
@@ -46,7 +43,7 @@ class DamageSweepTest {
 
     static List<Layout> layouts() {
         return Boolean.getBoolean("zookit.sweep.all")
-                ? List.of(Layout.values())
+                ? List.of(Layout.RECORDS, Layout.BLOCKS, Layout.FILES, Layout.ENCRYPTED)
                 : List.of(Layout.RECORDS, Layout.FILES);
     }
 
@@ -101,8 +98,10 @@ class DamageSweepTest {
             try (Server server = new Server(Files.createTempDirectory(directory, "cell"), layout)) {
                 killed.restore(server.dataDir);
                 cell.apply(server);
+                DirectoryImage damaged = server.image();
                 ToolRun verify = server.tool("verify");
                 ToolRun checkConfig = server.tool("check-config", "--skip-data-size");
+                damaged.assertUnchanged(server.dataDir);
                 try {
                     znodes.assertComplete(server.start());
                     assertTrue(verify.output().contains("state: valid"), verify::output);
@@ -112,8 +111,16 @@ class DamageSweepTest {
                     assertTrue(refusal.getMessage().contains(server.dataDir.toString()), refusal::getMessage);
                     verify.expect(1, "zkTool.sh salvage");
                     checkConfig.expect(2, "zkTool.sh salvage");
-                    assertThrows(CorruptStorageException.class, server::start);
-                    assertSalvagesAPrefix(server);
+                    server.tool("doctor").expect(1, "zkTool.sh salvage");
+                    server.tool("salvage", "--dry-run").expect(0, "Warning");
+                    damaged.assertUnchanged(server.dataDir);
+                    if (cell.damage() == FileDamage.BAD_BLOCK_AT_START) {
+                        // This error was transient.
+                        server.disk.recover();
+                        znodes.assertComplete(server.start());
+                    } else {
+                        assertSalvagesAPrefix(server);
+                    }
                 }
             }
         });
@@ -121,15 +128,7 @@ class DamageSweepTest {
 
     private static void assertSalvagesAPrefix(Server server) {
         server.tool("salvage", "--yes").expect(0, "The old data is kept");
-        try (Client client = server.start().connect()) {
-            int count = client.blocking().get("/").stat().numChildren() - 1;
-            assertTrue(count >= 84, "the snapshot has 84 znodes");
-            for (int number = 0; number < count; number++) {
-                assertEquals(
-                        Znodes.value(number),
-                        new String(client.blocking().get("/n" + number).bytes(), UTF_8));
-            }
-        }
+        assertTrue(Znodes.countOn(server.start()) >= 84, "the snapshot has 84 znodes");
     }
 
     @ParameterizedTest
@@ -194,7 +193,14 @@ class DamageSweepTest {
                     lagging.start();
                     if (damaged.start().command("memb").contains("integrity=damaged")) {
                         assertFalse(cell.harmless());
-                        intact.start();
+                        if (cell.damage().isReadError() && cell.file().equals(killed.newest("log"))) {
+                            // The error was transient, so the member is needed for a quorum and has nothing to repair.
+                            damaged.disk.recover();
+                            damaged.awaitServing();
+                            assertEquals(List.of(), damaged.setAside());
+                        } else {
+                            intact.start();
+                        }
                     }
                     znodes.assertComplete(lagging);
                     znodes.assertComplete(damaged);

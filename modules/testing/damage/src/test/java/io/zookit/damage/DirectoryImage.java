@@ -1,5 +1,8 @@
 package io.zookit.damage;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.zookit.storage.StoredData;
 import java.io.File;
 import java.io.IOException;
@@ -29,6 +32,10 @@ record DirectoryImage(NavigableMap<String, byte[]> files) {
                 add(root, file, files);
                 continue;
             }
+            if (!file.isFile()) {
+                // It is the socket for tools.
+                continue;
+            }
             try {
                 files.put(root.relativize(file.toPath()).toString(), Files.readAllBytes(file.toPath()));
             } catch (NoSuchFileException renamed) {
@@ -51,6 +58,13 @@ record DirectoryImage(NavigableMap<String, byte[]> files) {
         }
     }
 
+    /** Asserts that a directory still has these bytes. Locking may add empty files. */
+    void assertUnchanged(Path directory) throws IOException {
+        NavigableMap<String, byte[]> now = of(directory).files();
+        files.forEach((name, content) -> assertArrayEquals(content, now.remove(name), name));
+        now.forEach((name, content) -> assertEquals(0, content.length, name));
+    }
+
     /** Returns the logs or the snapshots, oldest first. */
     List<String> numbered(String prefix) {
         return files.keySet().stream()
@@ -65,6 +79,7 @@ record DirectoryImage(NavigableMap<String, byte[]> files) {
     }
 
     static long zxid(String name) {
-        return StoredData.zxidOf(Path.of(name));
+        // The names of a byte storage have a further number.
+        return StoredData.zxidOf(Path.of(name.replaceFirst("((log|snapshot)\\.\\p{XDigit}+)\\.\\p{XDigit}+$", "$1")));
     }
 }

@@ -1,11 +1,12 @@
 package io.zookit.damage;
 
-/** The storages, of which two keep their log in a directory of its own. */
+/** The storages, of which three keep their log in a directory of its own. */
 enum Layout {
     RECORDS("mapdb", "records", ""),
     BLOCKS("mapdb", "blocks", "txn"),
     FILES("files", "records", "txn"),
-    ENCRYPTED("encrypted+mapdb", "records", "");
+    ENCRYPTED("encrypted+mapdb", "records", ""),
+    ENGINE(FileEngine.ID, "records", "txn");
 
     final String storage;
     final String format;

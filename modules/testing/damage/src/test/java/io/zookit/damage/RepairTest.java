@@ -47,7 +47,7 @@ class RepairTest {
 
     private static String damage(Server server) throws IOException {
         String log = server.image().newest("log");
-        FileDamage.FLIP_AT_START.apply(server.dataDir.resolve(log), new byte[0]);
+        FileDamage.FLIP_AT_START.apply(server, log, new byte[0]);
         return log;
     }
 
@@ -97,19 +97,32 @@ class RepairTest {
             Server member = ensemble.server(1);
             damage(member);
             member.start().awaitStatus("integrity=damaged");
-            member.stop();
+            ensemble.server(2).start();
             // The second flip restores the bit.
             damage(member);
-            ensemble.start(1, 2);
             znodes.assertComplete(member);
             assertEquals(List.of(), member.setAside());
         }
     }
 
     @Test
-    void oneOfTwoVotersIsRepairedBecauseTheOtherHasEveryCommit() throws IOException {
+    void statusShowsHowFarTheDamagedDataReaches() throws IOException {
+        try (Ensemble ensemble = filled(Layout.FILES, 3)) {
+            Server member = ensemble.server(1);
+            FileDamage.FLIP_IN_MIDDLE.apply(member, member.image().newest("log"), new byte[0]);
+            String readable =
+                    member.tool("force-quorum", "--dry-run").output().replaceFirst("(?s).*up to zxid (0x\\w+).*", "$1");
+            member.start().awaitStatus("readable_zxid");
+            assertTrue(
+                    ToolRun.of("status", member.address()).output().contains("readable up to zxid " + readable + ","));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneOfTwoVotersIsRepairedBecauseTheOtherHasEveryCommit(boolean autocreate) throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 2)) {
-            damage(ensemble.server(1));
+            damage(ensemble.server(1).set("db.autocreate", autocreate));
             ensemble.start(1, 2);
             znodes.assertComplete(ensemble.server(1));
         }
@@ -201,6 +214,8 @@ class RepairTest {
             Files.move(
                     logs.resolve(member.setAside().get(0).getFileName()).resolve("mapdb-1"), logs.resolve("mapdb-1"));
 
+            member.tool("force-quorum", "--yes").expect(3, "a repair was interrupted");
+            member.tool("check-config").expect(0, "a repair was interrupted");
             member.start().awaitStatus("integrity=copying");
             assertEquals(epoch, new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch());
             ensemble.start(2, 3);
@@ -259,6 +274,100 @@ class RepairTest {
             ensemble.start(1, 2);
             znodes.assertComplete(leader);
             assertEquals(List.of(), leader.setAside());
+        }
+    }
+
+    @Test
+    void memberWaitsUntilItWouldHaveRoomForWrites() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1).set("limits.freeSpaceFloorBytes", 1L << 50);
+            damage(member);
+            ensemble.start(2, 3);
+            member.start().awaitStatus("repair_obstacle=dataDir needs");
+            assertEquals(List.of(), member.setAside());
+        }
+    }
+
+    @Test
+    void runningServerStopsIfAnotherDirectoryTakesThePlaceOfItsOwn() throws IOException {
+        try (Server server = new Server(directory, Layout.RECORDS)) {
+            znodes.write(server.set("repair.checkIntervalSeconds", 1).start(), 10);
+            Path volume = Files.move(server.dataDir, directory.resolve("unmounted"));
+            Files.createDirectory(server.dataDir);
+            Server.await("the server to stop", server::hasFailed);
+            Files.delete(server.dataDir);
+            Files.move(volume, server.dataDir);
+            znodes.assertComplete(server.start());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"engine", "txn/engine-log"})
+    void memberIsRepairedWhicheverStoreOfItsEngineIsDamaged(String store) throws IOException {
+        try (Ensemble ensemble = filled(Layout.ENGINE, 3)) {
+            Server member = ensemble.server(1);
+            Files.createFile(member.dataDir.resolve(store).resolve(FileEngine.FAILS_TO_OPEN));
+            ensemble.start(1, 2, 3);
+            znodes.assertComplete(member);
+
+            Files.createFile(member.dataDir.resolve(store).resolve(FileEngine.FAILS_TO_WRITE));
+            Server leader = ensemble.server(ensemble.server(2).role() == Role.LEADING ? 2 : 3);
+            znodes.write(leader, 1);
+            Server.await("the member to stop", member::hasFailed);
+            member.tool("doctor").expect(1, "damaged during a write");
+            znodes.assertComplete(member.start());
+            assertEquals(2, member.setAside().size());
+        }
+    }
+
+    @Test
+    void salvageKeepsTheSnapshotsOfAnEngineWhoseLogCannotBeOpened() throws IOException {
+        try (Server server = new Server(directory, Layout.ENGINE)) {
+            znodes.write(server.start(), 10);
+            server.takeSnapshot();
+            server.stop();
+            Files.createFile(server.dataDir.resolve("txn/engine-log").resolve(FileEngine.FAILS_TO_OPEN));
+            assertThrows(CorruptStorageException.class, server::start);
+            server.tool("salvage", "--yes").expect(0, "The old data is kept");
+            znodes.assertComplete(server.start());
+        }
+    }
+
+    @Test
+    void refusedStartupLeavesTheDamagedLastWriteOfAnEngine() throws IOException {
+        try (Server server = new Server(directory, Layout.ENGINE)) {
+            znodes.write(server.start(), 10);
+            DirectoryImage killed = server.crashImage();
+            server.stop();
+            killed.restore(server.dataDir);
+            FileDamage.FLIP_AT_END.apply(server, killed.newest("log"), new byte[0]);
+            DirectoryImage damaged = server.image();
+
+            assertThrows(CorruptStorageException.class, server::start);
+            server.tool("salvage", "--dry-run").expect(0, "was durable");
+            server.tool("convert", "files:" + directory.resolve("copy")).expect(3, "was durable");
+            damaged.assertUnchanged(server.dataDir);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FLIP_IN_MIDDLE", "TRUNCATION", "DELETION"})
+    void idleServerKeepsTheHistoryOfAnEngineWhenItLeavesADamagedSegment(FileDamage damage) throws IOException {
+        try (Server server = new Server(directory, Layout.ENGINE)) {
+            znodes.write(server.set("repair.checkIntervalSeconds", 1).start(), 10);
+            server.takeSnapshot();
+            znodes.write(server, 10);
+            List<String> logs = server.image().numbered("log");
+            damage.apply(server, logs.get(logs.size() - 1), new byte[0]);
+            Server.await(
+                    "a new snapshot",
+                    () -> !server.hasMetric("data_damage_count", 0) && server.hasMetric("data_at_risk", 0));
+
+            for (int run = 0; run < 2; run++) {
+                server.stop();
+                znodes.assertComplete(server.start());
+            }
+            assertEquals(logs.get(0), server.image().numbered("log").get(0));
         }
     }
 

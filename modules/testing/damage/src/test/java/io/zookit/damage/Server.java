@@ -11,12 +11,12 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.ZookitServer;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.ValueStore;
 import io.zookit.status.FourLetterClient;
 import io.zookit.status.MemberStatus;
+import io.zookit.storage.framed.FramedStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -41,8 +41,12 @@ final class Server implements AutoCloseable {
     /** The ports are below the ephemeral range, so that nothing else takes them while a server is down. */
     private static final AtomicInteger NEXT_PORT = new AtomicInteger(new Random().nextInt(5_000, 9_000));
 
+    private static final int BUILT_IN_ZNODES = 4;
+
     final Path dataDir;
     final int port = freePort();
+    final FailingDisk disk = new FailingDisk();
+    private final PluginSource plugins = StoragePlugins.on(disk);
     private final Path configFile;
     private final Map<String, String> settings = new LinkedHashMap<>();
     private @Nullable ZookitServer running;
@@ -100,17 +104,13 @@ final class Server implements AutoCloseable {
         return Config.of(settings);
     }
 
-    private static PluginSource plugins() {
-        return PluginSource.services(Server.class.getClassLoader());
-    }
-
     /** Returns an unopened storage on this server's files. */
     Storage storage() {
-        return Plugins.loadStorage(config(), plugins(), Surroundings.ofMachine("test"));
+        return Plugins.loadStorage(config(), plugins, Surroundings.ofMachine("test"));
     }
 
     Server start() {
-        running = ZookitServer.start(config(), plugins());
+        running = ZookitServer.start(config(), plugins);
         return this;
     }
 
@@ -143,6 +143,12 @@ final class Server implements AutoCloseable {
         return MemberStatus.parse(command("memb")).orElseThrow().number(MemberStatus.Field.ZXID);
     }
 
+    /** Returns whether the server serves at least so many znodes besides the built-in ones. */
+    boolean servesZnodes(int count) {
+        Long znodes = MemberStatus.parse(command("memb")).orElseThrow().number(MemberStatus.Field.ZNODES);
+        return role() != Role.LOOKING && znodes != null && znodes >= count + BUILT_IN_ZNODES;
+    }
+
     void awaitStatus(String text) {
         await(text, () -> command("memb").contains(text));
     }
@@ -153,7 +159,8 @@ final class Server implements AutoCloseable {
 
     /** Runs a command of the tool on this server's configuration. */
     ToolRun tool(String command, String... more) {
-        return ToolRun.of(
+        return ToolRun.with(
+                plugins,
                 Stream.concat(Stream.of(command, configFile()), Stream.of(more)).toArray());
     }
 
@@ -165,13 +172,25 @@ final class Server implements AutoCloseable {
     }
 
     void takeSnapshot() throws IOException {
-        SnapshotStore snapshots = storage().archive().orElseThrow().snapshots();
-        List<Long> before = snapshots.zxids();
+        List<String> before = snapshotFiles();
         Files.createFile(dataDir.resolve("snapshot-request"));
         await(
                 "a snapshot",
-                () -> !snapshots.zxids().equals(before)
+                () -> !snapshotFiles().equals(before)
                         && dataDir.toFile().list((parent, name) -> name.startsWith("snapshot-request")).length == 0);
+    }
+
+    private List<String> snapshotFiles() {
+        try {
+            return image().numbered("snapshot");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Returns whether the server has stopped by itself. */
+    boolean hasFailed() {
+        return running != null && running.isStopped();
     }
 
     DirectoryImage image() throws IOException {
@@ -181,9 +200,20 @@ final class Server implements AutoCloseable {
     /** Returns what a kill leaves of this idle server, once it has recorded its last zxid as durable. */
     DirectoryImage crashImage() throws IOException {
         long zxid = zxid();
-        ValueStore values = StoredValues.withoutOpening(storage());
-        await("the durable position", () -> new StoredValues(values, "").durableZxid() >= zxid);
+        await("the durable position", () -> durableZxid() >= zxid);
         return image();
+    }
+
+    private long durableZxid() {
+        Path engine = dataDir.resolve(FileEngine.ID);
+        if (!Files.exists(engine)) {
+            return new StoredValues(StoredValues.withoutOpening(storage()), "").durableZxid();
+        }
+        // The values have no lock, and the directory in place of the log has no segments.
+        try (FramedStorage values = new FramedStorage(new FileEngine(), engine, dataDir, ServerClock.system())) {
+            values.openForReading();
+            return new StoredValues(values.values(), "").durableZxid();
+        }
     }
 
     static void await(String what, BooleanSupplier condition) {

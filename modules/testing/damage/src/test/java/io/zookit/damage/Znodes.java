@@ -19,6 +19,20 @@ final class Znodes {
         }
     }
 
+    /** Returns how many of these znodes a server has, and asserts that they are the oldest ones. */
+    static int countOn(Server server) {
+        Znodes found = new Znodes();
+        try (Client client = server.connect()) {
+            found.count = client.blocking().get("/").stat().numChildren() - 1;
+        }
+        found.assertComplete(server);
+        return found.count;
+    }
+
+    int count() {
+        return count;
+    }
+
     Znodes copy() {
         Znodes copy = new Znodes();
         copy.count = count;

@@ -52,7 +52,7 @@ final class ObservedRepair {
         Storage files = site.newStorage();
         repair = new DataRepair(files, site, options(world));
         if (RepairScenario.isPartOf(world.options)) {
-            site.resumeSetAside().ifPresent(kept -> world.trace(server.id(), "resumes a repair", 0, 0));
+            site.unfinishedSetAside().ifPresent(kept -> world.trace(server.id(), "resumes a repair", 0, 0));
             repair.open();
             storage = repair.storage();
         } else {

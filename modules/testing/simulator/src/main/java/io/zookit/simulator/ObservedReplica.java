@@ -277,6 +277,11 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public void repairRefused(String reason) {
+        shipped.repairRefused(reason);
+    }
+
+    @Override
     public boolean maySetDataAside() {
         boolean allowed = shipped.maySetDataAside();
         if (!allowed) {

@@ -8,10 +8,19 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.framed.FramedStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,6 +45,8 @@ public abstract class ByteStorageContract {
 
     /** Its name has that of the other blob as a prefix, which a range scan in a database can confuse. */
     private static final String NEIGHBOR = "log.1.00";
+
+    private static final int DAMAGED_RECORDS = 50;
 
     @TempDir
     Path directory = Path.of("");
@@ -194,6 +205,78 @@ public abstract class ByteStorageContract {
             assertEquals(0, second.log().length(NAME), "the log must be in the log directory, apart from the values");
         } finally {
             second.close();
+        }
+    }
+
+    /** The engine may hide the damage or pass it on, because the server has checksums. But it must not call it another failure. */
+    @Test
+    void damageOfTheEnginesFilesIsReportedAsDamage() throws IOException {
+        Path intact = subdirectory("intact");
+        try (Storage storage = framed(intact)) {
+            storage.open();
+            for (long zxid = 1; zxid <= DAMAGED_RECORDS; zxid++) {
+                storage.log().append(zxid, LogRecords.record(zxid, 1_000));
+                storage.log().sync();
+            }
+            try (SnapshotWriter writer = storage.snapshots().write(1)) {
+                WrittenSnapshot.writeRandom(1, 200, writer);
+            }
+            storage.values().put("position", LogRecords.record(0, 20));
+        }
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(intact)) {
+            files = all.map(intact::relativize).toList();
+        }
+        for (Path file : files) {
+            long length = Files.isRegularFile(intact.resolve(file)) ? Files.size(intact.resolve(file)) : 0;
+            for (long offset : length == 0 ? new long[0] : new long[] {0, length / 2, length - 1}) {
+                Path copy = Files.createTempDirectory(directory, "damaged");
+                for (Path each : files.subList(1, files.size())) {
+                    Files.copy(intact.resolve(each), copy.resolve(each));
+                }
+                overwrite(copy.resolve(file), offset);
+                assertIntactOrDamaged(copy, file + " at offset " + offset);
+            }
+        }
+    }
+
+    private Storage framed(Path parent) throws IOException {
+        return new FramedStorage(
+                newPlugin(),
+                Files.createDirectories(parent.resolve("data")),
+                Files.createDirectories(parent.resolve("log")),
+                ServerClock.system());
+    }
+
+    private static void overwrite(Path file, long offset) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            byte[] noise = new byte[(int) Math.min(64, channel.size() - offset)];
+            new Random(offset).nextBytes(noise);
+            channel.write(ByteBuffer.wrap(noise), offset);
+        }
+    }
+
+    private void assertIntactOrDamaged(Path parent, String where) throws IOException {
+        try (Storage storage = framed(parent)) {
+            storage.open();
+            byte[] value = storage.values().get("position");
+            assertTrue(
+                    value == null || Arrays.equals(value, LogRecords.record(0, 20)),
+                    "a wrong value after damage of " + where);
+            for (long zxid : storage.snapshots().zxids()) {
+                storage.snapshots().read(zxid, SnapshotSink.discarding(() -> {}));
+            }
+            try (LogReader reader = storage.log().read(0)) {
+                for (long zxid = 1; reader.next(); zxid++) {
+                    assertArrayEquals(LogRecords.record(zxid, 1_000), LogRecords.bytes(reader.record()), where);
+                }
+            }
+        } catch (StorageException failure) {
+            if (!failure.isDamage()) {
+                throw new AssertionError(
+                        "throw CorruptStorageException for damage of " + where + ", or a member cannot repair itself",
+                        failure);
+            }
         }
     }
 

@@ -74,6 +74,12 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
         return given.readOnlyView();
     }
 
+    /** Returns no view, so that the calls of the recovery are counted too. */
+    @Override
+    public Optional<Storage> lockedView() {
+        return Optional.empty();
+    }
+
     @Override
     public Optional<StorageInventory> inventory() {
         return given.inventory();
@@ -146,6 +152,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
             @Override
             public void retire(long committedZxid, long snapshotZxid) {
                 counted(true, () -> log.retire(committedZxid, snapshotZxid));
+            }
+
+            @Override
+            public void leaveFile(long snapshotZxid) {
+                counted(true, () -> log.leaveFile(snapshotZxid));
             }
 
             @Override

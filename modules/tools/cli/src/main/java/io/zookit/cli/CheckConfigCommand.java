@@ -150,6 +150,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     private static void compareStorages(DataLocation place, Main tools, List<Problem> problems) {
         try {
             if (!place.directories().stream().allMatch(Files::isDirectory)
+                    || place.interruptedRepair().isPresent()
                     || comparison(place, tools).others().isEmpty()) {
                 return;
             }
@@ -166,7 +167,7 @@ final class CheckConfigCommand implements Callable<Integer> {
                         + " (bin/zkTool.sh convert)."));
                 return;
             }
-            try (DataLocation.Opened opened = place.open(tools)) {
+            try (DataLocation.Opened opened = place.read(tools)) {
                 newerData(place, opened.storage(), tools).forEach(finding -> problems.add(Problem.error(finding)));
             }
         } catch (IOException | StorageException e) {

@@ -1,6 +1,7 @@
 package io.zookit.cli;
 
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.UnchangedStorage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,18 @@ final class Console {
         return filledIn;
     }
 
-    static void printRepairs(Storage storage, PrintWriter out) {
-        storage.repairs().forEach(repair -> out.println("repaired: " + repair));
+    static void printRepairs(DataLocation.Opened opened, PrintWriter out) {
+        if (opened.storage() instanceof UnchangedStorage view && view.isView()) {
+            printPendingRepairs(view, out);
+            return;
+        }
+        opened.storage().repairs().forEach(repair -> out.println("repaired: " + repair));
+        out.flush();
+    }
+
+    /** Prints what a server would repair in a storage that was opened only for reading. */
+    static void printPendingRepairs(Storage storage, PrintWriter out) {
+        storage.repairs().forEach(repair -> out.println("note: at startup: " + repair));
         out.flush();
     }
 }

@@ -64,8 +64,10 @@ final class ConvertCommand implements Callable<Integer> {
             target = SnapshotConversion.withFormat(target, format);
         }
         DataLocation origin = DataLocation.parse(from, tools);
-        try (DataLocation.Opened source = origin.open(tools)) {
-            Console.printRepairs(source.storage(), out);
+        // Only a conversion within one server's directories writes to the source.
+        boolean writesSource = to == null || origin.isBeside(target);
+        try (DataLocation.Opened source = writesSource ? origin.open(tools) : origin.readComplete(tools)) {
+            Console.printRepairs(source, out);
             if (to == null && format != null) {
                 return new SnapshotConversion(tools, target, format, out).run(source.storage())
                         ? Main.EXIT_NORMAL

@@ -9,13 +9,14 @@ import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.UnchangedStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Runs the server's {@link IntegrityCheck} for a tool. It reads through the storage's read-only view, so nothing changes and
- * a server may be running. A storage without such a view is opened.
+ * a server may be running. A storage without such a view is locked.
  */
 final class DataCheck implements AutoCloseable {
     /** A running server may purge a file while it is read, so damage counts only if it is found this many times. */
@@ -34,10 +35,10 @@ final class DataCheck implements AutoCloseable {
         options = IntegritySettings.of(place.config());
         Storage files = place.load(tools);
         Optional<Storage> view = files.readOnlyView();
-        storage = view.orElse(files);
+        storage = view.orElseGet(() -> new UnchangedStorage(files));
         closer = view.isPresent()
                 ? storage::close
-                : new DataLocation.Opened(files, CreatedFiles.since(place.directories()))::close;
+                : new DataLocation.Opened(storage, CreatedFiles.since(place.directories()))::close;
         check = new IntegrityCheck(storage, options);
         try {
             Optional<StoredValues> early = files.archive()
@@ -59,6 +60,10 @@ final class DataCheck implements AutoCloseable {
 
     /** Returns what the startup would report about the stored data, if that can be checked without opening the storage. */
     static List<Problem> problems(DataLocation place, Main tools) {
+        Optional<String> interrupted = place.interruptedRepair();
+        if (interrupted.isPresent()) {
+            return List.of(Problem.warning(interrupted.get()));
+        }
         if (!place.hasFolder() || place.load(tools).readOnlyView().isEmpty()) {
             return List.of();
         }

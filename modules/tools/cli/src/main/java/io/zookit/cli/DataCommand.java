@@ -52,6 +52,11 @@ abstract class DataCommand implements Callable<Integer> {
         return place;
     }
 
+    /** Returns whether {@link #run} may change the storage. */
+    boolean writes() {
+        return false;
+    }
+
     @Override
     public final Integer call() {
         checkOptions();
@@ -64,8 +69,8 @@ abstract class DataCommand implements Callable<Integer> {
             out.flush();
             return done;
         }
-        try (DataLocation.Opened opened = data.open(tools)) {
-            Console.printRepairs(opened.storage(), out);
+        try (DataLocation.Opened opened = writes() ? data.open(tools) : data.read(tools)) {
+            Console.printRepairs(opened, out);
             return run(opened.storage(), out);
         } finally {
             out.flush();

@@ -1,13 +1,19 @@
 package io.zookit.cli;
 
 import io.zookit.config.Config;
+import io.zookit.integrity.Damage;
+import io.zookit.integrity.IntegrityCheck;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
+import io.zookit.storage.UnchangedStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -101,7 +107,6 @@ record DataLocation(String text, Config config) {
             throw new ToolException(text + " cannot be read: " + e);
         }
         return found.stream()
-                .filter(data -> !data.storage().isEmpty())
                 .max(Comparator.comparingLong(StoredData::newestName))
                 .map(newest -> newest.storage() + ":" + text)
                 .orElseThrow(() -> new ToolException(text + " holds no data"));
@@ -114,13 +119,38 @@ record DataLocation(String text, Config config) {
     }
 
     /**
-     * Opens existing data. Like server startup, this takes the lock and truncates an incomplete last write.
+     * Locks existing data, and opens it for reading.
      *
-     * @throws ToolException if there is no data; nothing is changed in that case
+     * @throws ToolException if there is no data
      */
-    Opened open(Main main) {
+    Opened read(Main main) {
         requireDirectories();
-        Opened opened = openAny(main);
+        return requireData(openAny(new UnchangedStorage(load(main))));
+    }
+
+    /** Like {@link #read}, but fails if the data lacks something that was durable, as the startup would. */
+    Opened readComplete(Main main) {
+        Opened opened = read(main);
+        try {
+            for (Damage damage : new IntegrityCheck(opened.storage(), IntegritySettings.of(config)).values()) {
+                if (damage.cost() == Damage.Cost.STATE) {
+                    throw new CorruptStorageException(damage.text() + ". Nothing was changed; see zkTool.sh verify");
+                }
+            }
+            return opened;
+        } catch (RuntimeException failure) {
+            opened.close();
+            throw failure;
+        }
+    }
+
+    /** Like {@link #readComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
+    Opened open(Main main) {
+        readComplete(main).close();
+        return requireData(openAny(load(main)));
+    }
+
+    private Opened requireData(Opened opened) {
         if (opened.isEmpty()) {
             opened.undo();
             throw noData();
@@ -128,7 +158,24 @@ record DataLocation(String text, Config config) {
         return opened;
     }
 
+    /** Describes a repair that has moved some or all of the files, and has not started the new storage yet. */
+    Optional<String> interruptedRepair() {
+        try {
+            return new SetAsideDirectories(config)
+                    .interruptedRepair()
+                    .map(name -> "a repair was interrupted, and has moved files to the subdirectory " + name
+                            + " of the data directories. The next startup completes it. To use the old data instead, move those"
+                            + " files back, in place of any new ones");
+        } catch (IOException e) {
+            throw new ToolException(text + " cannot be read: " + e);
+        }
+    }
+
+    /** Fails if a data directory is missing, or the files are partly set aside. */
     void requireDirectories() {
+        interruptedRepair().ifPresent(problem -> {
+            throw new ToolException(text + ": " + problem);
+        });
         for (Path directory : directories()) {
             if (!Files.isDirectory(directory)) {
                 throw new ToolException(directory + " does not exist: " + text + " contains no data");
@@ -149,19 +196,26 @@ record DataLocation(String text, Config config) {
      * @throws ToolException if it has data; nothing is changed in that case
      */
     Opened openEmpty(Main main) {
-        Opened opened = openAny(main);
+        if (hasFolder() && holdsData(main)) {
+            throw notEmpty();
+        }
+        Opened opened = openAny(load(main));
         if (!opened.isEmpty()) {
             opened.close();
-            throw new ToolException(text
-                    + " already contains data; nothing was changed. Specify an empty location, or rename the old data with"
-                    + " --set-aside");
+            throw notEmpty();
         }
         return opened;
     }
 
+    private ToolException notEmpty() {
+        return new ToolException(text
+                + " already contains data; nothing was changed. Specify an empty location, or rename the old data with"
+                + " --set-aside");
+    }
+
     /** Returns whether this storage has data here. The data must not be in use. */
     boolean holdsData(Main main) {
-        Opened opened = openAny(main);
+        Opened opened = openAny(new UnchangedStorage(load(main)));
         if (opened.isEmpty()) {
             opened.undo();
             return false;
@@ -238,8 +292,7 @@ record DataLocation(String text, Config config) {
         return !paths().isEmpty();
     }
 
-    private Opened openAny(Main main) {
-        Storage storage = load(main);
+    private Opened openAny(Storage storage) {
         CreatedFiles newcomers = CreatedFiles.since(directories());
         Opened opened = new Opened(storage, newcomers);
         try {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -99,7 +100,10 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private void examineIntegrity(DataLocation place, Main tools, PrintWriter out) {
-        if (place.hasFolder()) {
+        Optional<String> interrupted = place.interruptedRepair();
+        if (interrupted.isPresent()) {
+            repairable.add("data: " + interrupted.get());
+        } else if (place.hasFolder()) {
             try (DataCheck check = new DataCheck(place, tools)) {
                 check.readState();
                 for (Damage damage : check.findings()) {
@@ -119,8 +123,8 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private void examineData(DataLocation place, Main tools, PrintWriter out) {
-        try (DataLocation.Opened opened = place.open(tools)) {
-            Console.printRepairs(opened.storage(), out);
+        try (DataLocation.Opened opened = place.read(tools)) {
+            Console.printRepairs(opened, out);
             StoredState state = StoredState.of(opened.storage());
             state.remarks().forEach(remark -> out.println("note: " + remark));
             out.println("state: " + Zxid.text(state.zxid()) + ", "

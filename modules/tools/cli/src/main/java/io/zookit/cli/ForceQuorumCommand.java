@@ -92,7 +92,7 @@ final class ForceQuorumCommand extends RebuildCommand {
                 StoredValues.CURRENT_EPOCH,
                 Integer.toString(epoch),
                 StoredValues.COMMITTED,
-                Long.toHexString(Zxid.of(epoch, 1)) + " " + Long.toHexString(origin),
+                StoredValues.committed(Zxid.of(epoch, 1), origin),
                 StoredValues.MEMBERSHIP,
                 line + "\nversion=" + Long.toHexString(Zxid.of(epoch, 0)));
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);

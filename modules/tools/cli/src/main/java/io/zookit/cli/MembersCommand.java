@@ -70,6 +70,11 @@ final class MembersCommand extends DataCommand {
     }
 
     @Override
+    boolean writes() {
+        return replace;
+    }
+
+    @Override
     int run(Storage storage, PrintWriter out) {
         byte[] value = storage.values().get(STORED_AS);
         String stored = value == null ? "" : new String(value, StandardCharsets.UTF_8);

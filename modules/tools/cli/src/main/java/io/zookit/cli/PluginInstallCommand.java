@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.kernel.PackagingCheck;
 import io.zookit.spi.PluginKind;
+import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;

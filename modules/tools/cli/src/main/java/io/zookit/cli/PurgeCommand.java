@@ -123,7 +123,7 @@ final class PurgeCommand extends ToolCommand {
             return reclaim ? purge.reclaim(local, () -> rollLog(data, main())) : purge.retain(local, count);
         }
         try (DataLocation.Opened opened = data.open(main())) {
-            Console.printRepairs(opened.storage(), out());
+            Console.printRepairs(opened, out());
             return purgeOpened(opened.storage(), out());
         }
     }

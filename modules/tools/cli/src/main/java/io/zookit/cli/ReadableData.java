@@ -1,26 +1,20 @@
 package io.zookit.cli;
 
-import io.zookit.integrity.Damage;
-import io.zookit.integrity.IntegrityCheck;
+import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.spi.storage.ForwardingStorage;
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageArchive;
-import io.zookit.spi.storage.TransactionLog;
-import io.zookit.spi.storage.ValueStore;
 import io.zookit.storage.StoredExtent;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * What can still be read of a stopped server's data, which may be damaged.
@@ -28,37 +22,56 @@ import org.jspecify.annotations.Nullable;
  * @param state the state up to the first damage
  * @param keptValues the values that data which is rebuilt from this state starts with
  * @param lostState the damage that would keep a server from using the data
+ * @param isConsistent whether all needed files are intact, so that only the values can contradict the log
  */
 record ReadableData(
         StoredState state,
         StoredExtent extent,
         StoredValues values,
         Map<String, byte[]> keptValues,
-        List<String> lostState) {
+        List<String> lostState,
+        boolean isConsistent) {
     /** Reads the data under the storage's lock. */
     static ReadableData read(DataLocation place, Main tools, PrintWriter out) {
-        return with(place, tools, (storage, damage) -> {
-            Console.printRepairs(storage, out);
+        return with(place, tools, (storage, inspected) -> {
+            Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
             kept.computeIfAbsent(StoredValues.SESSION_SECRET, storage.values()::get);
-            kept.put(StoredValues.SNAPSHOT_FORMAT, StoredValues.snapshotFormat(storage.values()));
-            List<String> lost = new ArrayList<>(damage);
+            kept.put(StoredValues.SNAPSHOT_FORMAT, inspected.snapshotFormat());
+            List<String> lost = new ArrayList<>();
+            inspected.lostState().forEach(damage -> lost.add(damage.description()));
+            int lostBefore = lost.size();
             StoredState state =
                     StoredState.upToDamage(storage, failure -> lost.add(String.valueOf(failure.getMessage())));
             return new ReadableData(
                     state,
                     StoredExtent.of(storage),
-                    new StoredValues(storage.values(), storage.location()),
+                    inspected.values(),
                     kept,
-                    lost.stream().distinct().toList());
+                    lost.stream().distinct().toList(),
+                    inspected.storage().isPresent() && inspected.values().areIntact() && lost.size() == lostBefore);
         });
     }
 
     /** Refuses to continue if a server has used the data since it was read. */
     void requireUnchanged(DataLocation place, Main tools) {
-        if (!with(place, tools, (storage, damage) -> StoredExtent.of(storage)).equals(extent)) {
+        if (!with(place, tools, (storage, inspected) -> StoredExtent.of(storage))
+                .equals(extent)) {
             throw EnsembleAccess.refusal("The data has changed, so the server has run meanwhile. Nothing was changed.");
         }
+    }
+
+    /** Opens the storage for writing, although it may lack what was durable, and stores values. */
+    static void putValues(DataLocation place, Main tools, Map<String, String> values) {
+        try (DataLocation.Opened files =
+                new DataLocation.Opened(place.load(tools), CreatedFiles.since(place.directories()))) {
+            files.storage().open();
+            values.forEach((name, value) -> files.storage().values().put(name, value.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    List<String> warnings() {
+        return Stream.concat(state.remarks().stream(), lostState.stream()).toList();
     }
 
     /** Returns the latest epoch that the data shows. */
@@ -68,50 +81,22 @@ record ReadableData(
                 Zxid.epoch(Math.max(state.zxid(), values.durableZxid())));
     }
 
-    private static <T> T with(DataLocation place, Main tools, BiFunction<Storage, List<String>, T> reader) {
+    private static <T> T with(DataLocation place, Main tools, BiFunction<Storage, InspectedData, T> reader) {
         place.requireDirectories();
-        try (DataLocation.Opened opened =
-                new DataLocation.Opened(place.load(tools), CreatedFiles.since(place.directories()))) {
-            Storage files = opened.storage();
-            IntegrityCheck check = new IntegrityCheck(files, IntegritySettings.of(place.config()));
-            Optional<String> unopened = check.open().map(Damage::description);
-            if (unopened.isPresent()) {
-                StorageArchive archive = files.archive().orElseThrow(() -> new CorruptStorageException(unopened.get()));
-                return reader.apply(
-                        new Parts(
-                                files,
-                                new UnopenedLog(archive),
-                                archive.snapshots(),
-                                new IntactValues(StoredValues.withoutOpening(files))),
-                        List.of(unopened.get()));
-            }
-            List<String> lost = check.values().stream()
-                    .filter(damage -> damage.cost() == Damage.Cost.STATE)
-                    .map(Damage::description)
-                    .toList();
-            if (lost.isEmpty() && opened.isEmpty()) {
-                opened.undo();
+        try (DataLocation.Opened files =
+                        new DataLocation.Opened(place.load(tools), CreatedFiles.since(place.directories()));
+                InspectedData inspected = new InspectedData(files.storage(), IntegritySettings.of(place.config()))) {
+            Storage readable = inspected
+                    .readable()
+                    .orElseThrow(() -> new CorruptStorageException(
+                            inspected.lostState().get(0).description()));
+            if (inspected.lostState().isEmpty()
+                    && readable.log().lastZxid() == 0
+                    && readable.snapshots().zxids().isEmpty()) {
+                files.undo();
                 throw place.noData();
             }
-            return reader.apply(
-                    new Parts(files, files.log(), files.snapshots(), new IntactValues(files.values())), lost);
-        }
-    }
-
-    private record Parts(Storage wrapped, TransactionLog log, SnapshotStore snapshots, ValueStore values)
-            implements ForwardingStorage {}
-
-    /** Treats corrupt values as absent. */
-    private record IntactValues(ValueStore stored) implements ValueStore {
-
-        @Override
-        public byte @Nullable [] get(String name) {
-            return StoredValues.ifIntact(stored, name);
-        }
-
-        @Override
-        public void put(String name, byte[] value) {
-            stored.put(name, value);
+            return reader.apply(readable, inspected);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -73,8 +73,7 @@ abstract class RebuildCommand extends ToolCommand {
         out.println(state.sessions().size() + " sessions will expire, and "
                 + state.tree().ephemeralCount() + " ephemeral znodes will be deleted. The epoch will be " + epoch
                 + ".");
-        Stream.concat(state.remarks().stream(), data.lostState().stream())
-                .forEach(remark -> out.println("Warning: " + remark + "."));
+        data.warnings().forEach(remark -> out.println("Warning: " + remark + "."));
         out.flush();
     }
 
@@ -89,7 +88,7 @@ abstract class RebuildCommand extends ToolCommand {
     }
 
     /**
-     * Sets the old data aside, and writes the new data. A failure restores the old data.
+     * Replaces the data with its readable state in a later epoch, without sessions.
      *
      * @param values further values to store
      * @return the exit code
@@ -97,11 +96,27 @@ abstract class RebuildCommand extends ToolCommand {
     final int rebuild(DataLocation place, ReadableData data, int epoch, Map<String, String> values, long nowMillis) {
         StatMargins margins = new StatMargins(versionMargin, counterMargin);
         data.state().closeSessions(Zxid.of(epoch, 1), nowMillis);
+        replace(place, data, Zxid.of(epoch, 1), values, margins, nowMillis);
+        if (margins.tooHigh() > 0) {
+            out().println("Warning: " + margins.tooHigh()
+                    + " versions or counters are too high to add the margin, and may repeat.");
+        }
+        return margins.tooHigh() > 0 ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
+    }
+
+    /** Sets the old data aside, and writes the readable state as one snapshot. A failure restores the old data. */
+    final void replace(
+            DataLocation place,
+            ReadableData data,
+            long zxid,
+            Map<String, String> values,
+            @Nullable StatMargins margins,
+            long nowMillis) {
         DirectoryRenames old = DirectoryRenames.intoSubdirectory(place, nowMillis);
         DataLocation.Opened fresh = null;
         try {
             fresh = place.openEmpty(main());
-            write(fresh.storage(), data, epoch, values, margins);
+            write(fresh.storage(), data, zxid, values, margins);
             fresh.close();
         } catch (RuntimeException | Error failure) {
             if (fresh != null) {
@@ -111,19 +126,15 @@ abstract class RebuildCommand extends ToolCommand {
             throw failure;
         }
         old.folders().forEach(folder -> out().println("The old data is kept in " + folder + "."));
-        if (margins.tooHigh() > 0) {
-            out().println("Warning: " + margins.tooHigh()
-                    + " versions or counters are too high to add the margin, and may repeat.");
-        }
-        return margins.tooHigh() > 0 ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
     }
 
-    private void write(Storage storage, ReadableData data, int epoch, Map<String, String> values, StatMargins margins) {
+    private void write(
+            Storage storage, ReadableData data, long zxid, Map<String, String> values, @Nullable StatMargins margins) {
         data.keptValues().forEach(storage.values()::put);
         values.forEach((name, value) -> storage.values().put(name, value.getBytes(StandardCharsets.UTF_8)));
         Progress progress = new Progress(out(), "znodes written");
-        try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(epoch, 1))) {
-            data.state().writeTo(writer, progress, false, margins::raise);
+        try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
+            data.state().writeTo(writer, progress, false, margins == null ? null : margins::raise);
         }
         progress.end();
     }

@@ -6,6 +6,8 @@ import io.zookit.spi.storage.DirectorySync;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.storage.Directories;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.tree.BrokenSnapshotException;
 import java.io.IOException;
@@ -64,7 +66,7 @@ record SnapshotConversion(Main tools, DataLocation place, String format, PrintWr
                     sum.verify(copy.storage());
                     replace(original, file(temporary, zxid));
                     out.println("converted " + original + " to " + format + ": " + sum);
-                } catch (CorruptStorageException | BrokenSnapshotException corrupt) {
+                } catch (CorruptStorageException | UnreadableStorageException | BrokenSnapshotException corrupt) {
                     out.println("skipped " + original + ": " + corrupt.getMessage());
                     complete = false;
                 }

@@ -3,6 +3,8 @@ package io.zookit.cli;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.storage.Directories;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredData;
@@ -38,7 +40,7 @@ final class StorageCopy {
      */
     static <T> T read(DataLocation place, Main tools, boolean withHistory, Function<Storage, T> reader) {
         if (!place.hasFolder()) {
-            try (DataLocation.Opened opened = place.open(tools)) {
+            try (DataLocation.Opened opened = place.read(tools)) {
                 return reader.apply(opened.storage());
             }
         }
@@ -70,7 +72,7 @@ final class StorageCopy {
         try (Storage copy = new DataLocation(place.text(), config).load(tools)) {
             try {
                 copy.open();
-            } catch (CorruptStorageException damaged) {
+            } catch (CorruptStorageException | UnreadableStorageException damaged) {
                 // A history query reads up to the damage, and reports it.
                 if (!withHistory || copy.archive().isEmpty()) {
                     throw damaged;

@@ -2,6 +2,7 @@ package io.zookit.cli;
 
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
 import io.zookit.storage.StoredData;
 import io.zookit.tree.BrokenSnapshotException;
 import java.io.IOException;
@@ -99,7 +100,7 @@ record StoredFile(Path path, String storage, String folder) {
                 Files.copy(path, copy);
             }
             try (DataLocation.Opened opened =
-                    DataLocation.parse(storage + ":" + alone, tools).open(tools)) {
+                    DataLocation.parse(storage + ":" + alone, tools).read(tools)) {
                 return reading.apply(opened.storage());
             }
         } catch (StorageException | BrokenSnapshotException unusable) {

@@ -1,6 +1,5 @@
 package io.zookit.cli;
 
-import io.zookit.integrity.Damage;
 import io.zookit.integrity.SnapshotDigestCheck;
 import io.zookit.integrity.StateReader;
 import io.zookit.model.Acl;
@@ -87,8 +86,7 @@ final class StoredState {
         try {
             reader.replay((zxid, record) -> state.apply(storage, zxid, record));
         } catch (StorageException failure) {
-            if (!Damage.isShownBy(failure)
-                    || (digestCheck.hasRejected() && failure instanceof CorruptStorageException)) {
+            if (!failure.isDamage() || (digestCheck.hasRejected() && failure instanceof CorruptStorageException)) {
                 throw failure;
             }
             onDamage.accept(failure);

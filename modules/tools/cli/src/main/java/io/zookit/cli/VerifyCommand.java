@@ -90,7 +90,7 @@ final class VerifyCommand extends ToolCommand {
     }
 
     private void verifyFiles(Storage storage) {
-        storage.repairs().forEach(repair -> out().println("note: at startup: " + repair));
+        Console.printPendingRepairs(storage, out());
         List<Long> snapshots = storage.snapshots().zxids();
         long firstFile = IntegrityCheck.firstFileZxid(storage);
         for (long zxid : snapshots) {
@@ -168,7 +168,7 @@ final class VerifyCommand extends ToolCommand {
             out().println(what + ": valid, " + reading.get());
             return true;
         } catch (StorageException e) {
-            if (!Damage.isShownBy(e) && purged.getAsBoolean()) {
+            if (!e.isDamage() && purged.getAsBoolean()) {
                 out().println(what + ": purged during the check");
                 return true;
             }

@@ -15,6 +15,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -319,7 +320,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         long end;
         try {
             end = index < 0 ? -1 : endToKeep(all.get(index), zxid);
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             if (!retired.canReplaceLog(zxid, corrupt)) {
                 throw corrupt;
             }

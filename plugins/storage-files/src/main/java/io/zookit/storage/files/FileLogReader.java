@@ -8,6 +8,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -58,7 +59,7 @@ final class FileLogReader implements LogReader {
     public boolean next() {
         try {
             return advance();
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             Objects.requireNonNull(current).markDamaged();
             throw corrupt;
         }

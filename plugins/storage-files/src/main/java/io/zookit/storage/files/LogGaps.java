@@ -5,6 +5,7 @@ import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -56,9 +57,12 @@ final class LogGaps {
             Span span;
             try {
                 span = read(files.get(i));
-            } catch (NoSuchFileException | CorruptStorageException purgedOrDamaged) {
+            } catch (NoSuchFileException | CorruptStorageException | UnreadableStorageException purgedOrDamaged) {
                 return from;
             } catch (IOException e) {
+                if (UnreadableStorageException.isDeviceError(e)) {
+                    return from;
+                }
                 throw DiskFailure.ofRead("read", files.get(i).path(), e);
             }
             if (span.first == 0) {

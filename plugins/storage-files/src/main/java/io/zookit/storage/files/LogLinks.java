@@ -1,6 +1,7 @@
 package io.zookit.storage.files;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class LogLinks {
             return stored == null
                     ? List.of()
                     : new String(stored, StandardCharsets.US_ASCII).lines().toList();
-        } catch (CorruptStorageException damaged) {
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
             values.put(NAME, new byte[0]);
             repairs.add(
                     damaged.getMessage() + "; members that are behind the last epoch change may receive a snapshot");

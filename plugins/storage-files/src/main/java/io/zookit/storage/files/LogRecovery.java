@@ -7,6 +7,7 @@ import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -73,7 +74,12 @@ final class LogRecovery {
                     }
                 }
             } catch (IOException e) {
-                throw DiskFailure.ofRead("read", path, e);
+                if (isNewest || !UnreadableStorageException.isDeviceError(e)) {
+                    throw DiskFailure.ofRead("read", path, e);
+                }
+                // Like a corrupt older file, it is reported when its records are needed.
+                log.markDamaged();
+                files.add(0, log);
             }
         }
         return new Found(List.copyOf(files), lastZxid);

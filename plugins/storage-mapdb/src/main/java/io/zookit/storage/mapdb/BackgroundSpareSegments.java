@@ -150,7 +150,21 @@ final class BackgroundSpareSegments implements SpareSegments {
     @Override
     public SpareFile take(long bytesMin) {
         SpareFile filled = bytesMin > bytes ? null : takeFilled();
+        if (filled != null && !exists(filled.volume().path())) {
+            filled.volume().close();
+            filled = null;
+        }
         return filled != null ? filled : SpareFile.empty(disk, directory, "log.empty", fitting(bytesMin));
+    }
+
+    /** The file may have been deleted since it was prepared. */
+    private boolean exists(Path file) {
+        try {
+            disk.open(file, DiskCalls.Access.READ).close();
+            return true;
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     /**

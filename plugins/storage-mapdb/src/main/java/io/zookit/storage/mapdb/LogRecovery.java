@@ -8,6 +8,7 @@ import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -111,18 +112,24 @@ final class LogRecovery {
         List<LogSegment> segments = new ArrayList<>();
         for (long zxid : FileNames.zxids(disk, directory, FileNames.LOG)) {
             Path path = directory.resolve(FileNames.of(FileNames.LOG, zxid));
-            DiskVolume volume = DiskVolume.open(disk, path, DiskCalls.Access.READ);
             try {
-                LogSegment segment = new LogSegment(path, SegmentHeader.read(volume, zxid), volume.length());
-                segment.unverified(true);
-                segments.add(segment);
-            } catch (CorruptStorageException corrupt) {
-                segments.add(new LogSegment(path, zxid, corrupt));
-            } finally {
-                volume.close();
+                segments.add(readHeader(path, zxid));
+            } catch (CorruptStorageException | UnreadableStorageException damaged) {
+                segments.add(new LogSegment(path, zxid, damaged));
             }
         }
         return segments;
+    }
+
+    private LogSegment readHeader(Path path, long zxid) {
+        DiskVolume volume = DiskVolume.open(disk, path, DiskCalls.Access.READ);
+        try {
+            LogSegment segment = new LogSegment(path, SegmentHeader.read(volume, zxid), volume.length());
+            segment.unverified(true);
+            return segment;
+        } finally {
+            volume.close();
+        }
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ final class LogSegment {
     private final SegmentIndex index = new SegmentIndex();
     private volatile long readableEnd;
     private volatile long gapEnd;
-    private volatile @Nullable CorruptStorageException damage;
+    private volatile @Nullable StorageException damage;
     private volatile boolean unverified;
 
     /**
@@ -29,8 +31,8 @@ final class LogSegment {
         this.readableEnd = readableEnd;
     }
 
-    /** Creates the view of a file whose header is corrupt. It cannot be read, but is purged like any other. */
-    LogSegment(Path path, long firstZxid, CorruptStorageException damage) {
+    /** Creates the view of a file whose header is damaged. It cannot be read, but is purged like any other. */
+    LogSegment(Path path, long firstZxid, StorageException damage) {
         this.path = path;
         this.firstZxid = firstZxid;
         this.header = null;
@@ -41,11 +43,14 @@ final class LogSegment {
         return path;
     }
 
-    /** Returns the header, or throws {@link CorruptStorageException} if it is corrupt. */
+    /** Returns the header, or throws a {@link StorageException} if it is damaged. */
     SegmentHeader header() {
         if (header == null) {
-            throw new CorruptStorageException(
-                    String.valueOf(Objects.requireNonNull(damage).getMessage()));
+            StorageException found = Objects.requireNonNull(damage);
+            String message = String.valueOf(found.getMessage());
+            throw found instanceof UnreadableStorageException
+                    ? new UnreadableStorageException(message, found.getCause())
+                    : new CorruptStorageException(message);
         }
         return header;
     }
@@ -65,7 +70,7 @@ final class LogSegment {
         return damage != null;
     }
 
-    void damaged(CorruptStorageException found) {
+    void damaged(StorageException found) {
         damage = found;
     }
 

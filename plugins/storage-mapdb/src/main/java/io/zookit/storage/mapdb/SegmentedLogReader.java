@@ -6,6 +6,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -48,7 +49,7 @@ final class SegmentedLogReader implements LogReader {
     public boolean next() {
         try {
             return advance();
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             LogSegment current = segment;
             if (current != null && !current.isDamaged()) {
                 current.damaged(corrupt);

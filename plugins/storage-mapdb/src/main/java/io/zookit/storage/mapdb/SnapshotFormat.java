@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -27,7 +28,7 @@ enum SnapshotFormat {
     static SnapshotFormat stored(ValueStore values, Consumer<String> repairs) {
         try {
             return Arrays.equals(values.get(NAME), BLOCKS.bytes()) ? BLOCKS : RECORDS;
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             values.put(NAME, RECORDS.bytes());
             repairs.accept(corrupt.getMessage() + "; new snapshots use the configured format, or else records");
             return RECORDS;

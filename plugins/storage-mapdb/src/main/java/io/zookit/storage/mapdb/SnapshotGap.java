@@ -3,6 +3,7 @@ package io.zookit.storage.mapdb;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -30,7 +31,7 @@ final class SnapshotGap {
         try {
             byte[] stored = values.get(NAME);
             end = stored == null ? 0 : Long.parseUnsignedLong(new String(stored, StandardCharsets.US_ASCII), HEX);
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             save(lastZxid);
             repairs.add(corrupt.getMessage() + "; members that are behind zxid " + Zxid.text(lastZxid)
                     + " will receive a snapshot");

@@ -260,6 +260,13 @@ public interface EnsembleReplica extends Replica {
      */
     default void outageShared(boolean shared) {}
 
+    /**
+     * Reports that this member keeps its damaged data, because nothing proves that the leader continues its history.
+     *
+     * @param reason a phrase for the operator
+     */
+    default void repairRefused(String reason) {}
+
     /** Returns whether the configuration and the free space allow {@link #setDataAside} now. */
     default boolean maySetDataAside() {
         return false;
@@ -267,7 +274,8 @@ public interface EnsembleReplica extends Replica {
 
     /**
      * Replaces the storage's content with that of a member that has lost its data, except for the accepted epoch and the
-     * membership. The old files are kept. Call this in a task of {@link #afterLog} while LOOKING, and then {@link #reload}.
+     * membership. The old files are kept. Call this in a task of {@link #afterLog} while LOOKING, and then {@link #reload}. If the
+     * files cannot be replaced, the storage is empty too, but keeps the sync mark {@code damaged} until a later call succeeds.
      */
     default void setDataAside() {
         throw new IllegalStateException("this replica cannot set its data aside");

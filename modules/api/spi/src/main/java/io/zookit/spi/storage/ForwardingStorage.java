@@ -75,6 +75,12 @@ public interface ForwardingStorage extends Storage {
         return wrapped().readOnlyView();
     }
 
+    /** Does not forward the call, because the server would then recover its state without the wrapper. */
+    @Override
+    default Optional<Storage> lockedView() {
+        return Optional.empty();
+    }
+
     @Override
     default Optional<StorageInventory> inventory() {
         return wrapped().inventory();

@@ -17,7 +17,7 @@ import java.util.Optional;
 public interface Storage extends AutoCloseable {
     /**
      * Opens the files, locks them against other servers and recovers from a crash. A partially written record at the
-     * end of the log is truncated and reported in {@link #repairs}. Called once, before any other method.
+     * end of the log is truncated and reported in {@link #repairs}. Called once, before the data is used.
      *
      * @throws CorruptStorageException if durable data is corrupt; the message gives the file, the offset and the
      *     problem
@@ -106,6 +106,21 @@ public interface Storage extends AutoCloseable {
      * which does not affect this storage.
      */
     default Optional<Storage> readOnlyView() {
+        return Optional.empty();
+    }
+
+    /**
+     * Locks the files like {@link #open}, and returns an unopened view whose {@code open} repairs nothing. The server recovers
+     * its state from the view, and calls {@code open} on this storage only if the data is complete. A refused startup or a
+     * check therefore leaves a damaged file as it is. If the result is empty, as by default, the server opens this storage
+     * directly.
+     *
+     * <p>Called at most once, before {@code open}. Only the view's methods that read may be called. The caller closes the view,
+     * and then opens or closes this storage.
+     *
+     * @throws StorageException if the files cannot be locked
+     */
+    default Optional<Storage> lockedView() {
         return Optional.empty();
     }
 

@@ -13,4 +13,12 @@ public class StorageException extends RuntimeException {
     public StorageException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    /**
+     * Returns whether the stored data is damaged: corrupt, or unreadable for the device. Any other failure, such as a wrong
+     * key or missing permissions, shows nothing about the data.
+     */
+    public final boolean isDamage() {
+        return this instanceof CorruptStorageException || this instanceof UnreadableStorageException;
+    }
 }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /**
  * Stores transactions in zxid order. A record is opaque to the log, except for its header.
  *
- * <p>Only one thread at a time calls {@link #append}, {@link #sync}, {@link #roll}, {@link #truncateAfter} and {@link #retire}: the
+ * <p>Only one thread at a time calls {@link #append}, {@link #sync}, {@link #roll}, {@link #truncateAfter}, {@link #retire} and {@link #leaveFile}: the
  * server's log-writing thread, or the startup thread until the log-writing thread starts. {@link #read},
  * {@link #firstZxid}, {@link #lastZxid} and {@link #purgeBefore} must be thread-safe.
  */
@@ -115,6 +115,16 @@ public interface TransactionLog {
      */
     default void retire(long committedZxid, long snapshotZxid) {
         truncateAfter(0);
+    }
+
+    /**
+     * Durably stops using the current file, which may be damaged or deleted, although no record follows yet. A restart must
+     * then succeed without reading that file. By default, the log is {@linkplain #retire retired}.
+     *
+     * @param snapshotZxid the zxid of a valid snapshot that includes all records
+     */
+    default void leaveFile(long snapshotZxid) {
+        retire(snapshotZxid, snapshotZxid);
     }
 
     /** Starts a new file with the next record, if the storage uses files. Called when a snapshot starts. */

@@ -1,5 +1,12 @@
 package io.zookit.spi.storage;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +24,43 @@ public final class UnreadableStorageException extends StorageException {
         super(message, cause);
     }
 
-    /** Returns whether the failure of a read comes from the device, as opposed to missing permissions, for example. */
+    /**
+     * Returns whether the failure of a read comes from the device or the file system, as opposed to missing permissions, for
+     * example. Java exposes an errno only as translated text, so the result depends on the call that has failed.
+     */
     public static boolean isDeviceError(Exception failure) {
-        // Java exposes an errno only as text: these are the texts of EIO in glibc and in musl.
+        Exception error = failure instanceof UncheckedIOException unchecked ? unchecked.getCause() : failure;
+        if (isFailedRead(error) || isFailedLookup(error)) {
+            return true;
+        }
+        // A storage engine passes an errno on in its own exception. These are the texts of EIO in glibc and in musl.
         String text = String.valueOf(failure.getMessage());
         return text.contains("Input/output error") || text.contains("I/O error");
+    }
+
+    /** The read of an open file has no cause of failure other than the device and the file system. */
+    private static boolean isFailedRead(@Nullable Exception error) {
+        if (error == null || error.getClass() != IOException.class) {
+            return false;
+        }
+        StackTraceElement[] calls = error.getStackTrace();
+        return calls.length > 0
+                && calls[0].isNativeMethod()
+                && calls[0].getClassName().matches("(java\\.io|sun\\.nio\\.ch)\\.\\w*File\\w*");
+    }
+
+    /** Opening a file can also fail for lack of descriptors, or on a read-only volume. Reading its attributes cannot. */
+    private static boolean isFailedLookup(@Nullable Exception error) {
+        if (!(error instanceof FileSystemException failed)
+                || failed.getClass() != FileSystemException.class
+                || failed.getFile() == null) {
+            return false;
+        }
+        try {
+            Files.readAttributes(Path.of(failed.getFile()), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return false;
+        } catch (IOException again) {
+            return again.getClass() == FileSystemException.class;
+        }
     }
 }

@@ -44,6 +44,7 @@ final class MemberStatusReport {
         status.set(Field.INTEGRITY, data.text());
         if (data.awaitsRepair()) {
             status.set(Field.REPAIR_OBSTACLE, facts.parts().repair().obstacle());
+            facts.parts().repair().readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
         }
         if (ensemble != null) {
             status.set(Field.ID, facts.options().description().machine().serverId())

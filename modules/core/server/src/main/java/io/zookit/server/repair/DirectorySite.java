@@ -2,7 +2,9 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.integrity.StorageSite;
+import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class DirectorySite implements StorageSite {
     private static final Logger LOG = LoggerFactory.getLogger(DirectorySite.class);
 
-    /** The space that a new storage needs on each volume, in addition to a snapshot. */
-    private static final long MARGIN_BYTES = 16 << 20;
+    /** The pause after a failure to replace the files. */
+    private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -36,6 +39,13 @@ public final class DirectorySite implements StorageSite {
     private final ServerClock clock;
     private final Supplier<Storage> storages;
     private final SetAsideDirectories aside;
+    private final OriginFile origin;
+
+    /** Null before {@link #watchDirectories}, and while the data is being set aside. */
+    private @Nullable StorageFolders folders;
+
+    /** When an attempt to set the data aside may be repeated, unless it has succeeded. */
+    private volatile long retryMillis = Long.MIN_VALUE;
 
     /** @param storages creates an unopened storage for the configuration */
     public DirectorySite(Config config, ServerClock clock, Supplier<Storage> storages) {
@@ -43,6 +53,36 @@ public final class DirectorySite implements StorageSite {
         this.clock = clock;
         this.storages = storages;
         this.aside = new SetAsideDirectories(config);
+        this.origin = new OriginFile(config.dataDir());
+    }
+
+    /** Records which directories the storage has opened. */
+    public synchronized void watchDirectories() {
+        folders = new StorageFolders(config);
+    }
+
+    /** Throws a {@link StorageException} if one of the storage's directories was replaced, for example by an unmount. */
+    public synchronized void requireSameDirectories() {
+        if (folders != null) {
+            folders.requireSame();
+        }
+    }
+
+    /** Like {@link #requireSameDirectories}, and creates deleted ones again. */
+    public synchronized void restoreDirectories() {
+        if (folders != null) {
+            folders.restore();
+        }
+    }
+
+    @Override
+    public void recordOrigin(long value) {
+        origin.write(value);
+    }
+
+    @Override
+    public long recordedOrigin() {
+        return origin.read();
     }
 
     @Override
@@ -65,31 +105,39 @@ public final class DirectorySite implements StorageSite {
     @Override
     public Optional<String> obstacle() {
         try {
-            if (aside.ownPaths().isEmpty() && !StorageOwnership.isStandard(StorageSelection.name(config))) {
+            if (clock.monotonicMillis() < retryMillis) {
+                return Optional.of("the files cannot be replaced");
+            }
+            if (aside.ownPaths().isEmpty()
+                    && !StorageOwnership.isStandard(StorageSelection.name(config))
+                    && aside.journal().isEmpty()) {
                 return Optional.of("the storage plugin has no files of its own in the data directories");
             }
-            for (Path path : aside.paths()) {
-                if (Files.isSymbolicLink(path) || isMountPoint(path)) {
-                    return Optional.of("the storage directory is a symbolic link or a mount point");
-                }
-            }
-            long needed = copyBytes() + MARGIN_BYTES;
-            if (config.dataDir().toFile().getUsableSpace() < needed) {
-                return Optional.of("dataDir needs " + ((needed >> 20) + 1) + " MB of free space");
-            }
-            return config.dataLogDir().toFile().getUsableSpace() < MARGIN_BYTES
-                    ? Optional.of("dataLogDir needs " + (MARGIN_BYTES >> 20) + " MB of free space")
-                    : Optional.empty();
+            Optional<String> immovable = aside.obstacle();
+            return immovable.isPresent() ? immovable : lackOfSpace();
         } catch (IOException | UncheckedIOException failure) {
             LOG.warn("Cannot examine the data directories: {}", failure.toString());
             return Optional.of("the data directories cannot be read");
         }
     }
 
-    private static boolean isMountPoint(Path path) throws IOException {
-        return Files.isDirectory(path)
-                && path.getFileSystem().supportedFileAttributeViews().contains("unix")
-                && !Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(path.resolve(".."), "unix:dev"));
+    /** After the copy, the member must still be above the free space at which it rejects writes. */
+    private Optional<String> lackOfSpace() throws IOException {
+        FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
+        long copy = copyBytes();
+        long logFile = config.number("preAllocSize") << 10;
+        // A storage preallocates a log file only if twice its size is free.
+        long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFile ? 0 : logFile;
+        return FreeSpace.isSameVolume(config.dataDir(), config.dataLogDir())
+                ? lackOfSpace("dataDir", config.dataDir(), copy + log + floor.bytes(copy))
+                : lackOfSpace("dataDir", config.dataDir(), copy + floor.bytes(0))
+                        .or(() -> lackOfSpace("dataLogDir", config.dataLogDir(), log + floor.bytes(0)));
+    }
+
+    private static Optional<String> lackOfSpace(String key, Path directory, long neededBytes) {
+        return directory.toFile().getUsableSpace() < neededBytes
+                ? Optional.of(key + " needs " + ((neededBytes >> 20) + 1) + " MB of free space")
+                : Optional.empty();
     }
 
     /** Estimates the size of the leader's snapshot: that of the largest local one or, without any, that of all files. */
@@ -111,49 +159,44 @@ public final class DirectorySite implements StorageSite {
     }
 
     @Override
-    public List<Path> setAside(Map<String, byte[]> keptValues) {
+    public synchronized List<Path> setAside(Map<String, byte[]> keptValues) {
+        requireSameDirectories();
+        folders = null;
+        retryMillis = clock.monotonicMillis() + RETRY_MILLIS;
         try {
-            RepairJournal journal = new RepairJournal(aside.newName(clock.wallMillis()), keptValues);
-            journal.write(config.dataDir());
-            return move(journal);
+            String name =
+                    aside.journal().map(RepairJournal::subdirectory).orElseGet(() -> aside.newName(clock.wallMillis()));
+            new RepairJournal(name, keptValues).write(config.dataDir());
+            // The file would let the empty member vote.
+            Files.deleteIfExists(config.dataDir().resolve("initialize"));
+            List<Path> moved = new ArrayList<>();
+            aside.moveInto(name, (from, to) -> moved.add(to));
+            return moved;
         } catch (IOException failure) {
             throw failure(failure);
         }
     }
 
-    private List<Path> move(RepairJournal journal) throws IOException {
-        // The file would let the empty member vote.
-        Files.deleteIfExists(config.dataDir().resolve("initialize"));
-        List<Path> moved = new ArrayList<>();
-        aside.moveInto(journal.subdirectory(), (from, to) -> moved.add(to));
-        return moved;
-    }
-
     @Override
-    public Optional<Map<String, byte[]>> resumeSetAside() {
+    public Optional<Map<String, byte[]>> unfinishedSetAside() {
         try {
-            Optional<RepairJournal> journal = RepairJournal.read(config.dataDir());
-            if (journal.isPresent() || aside.exist()) {
+            if (aside.exist()) {
                 // A killed process may not have synced its last step. A journal that reappeared would lower the
                 // accepted epoch.
                 Directories.force(config.dataDir());
             }
-            if (journal.isPresent()) {
-                var unused = move(journal.get());
-                LOG.warn(
-                        "Resuming an interrupted repair. The old data is in the subdirectory {}",
-                        journal.get().subdirectory());
-            }
-            return journal.map(RepairJournal::values);
+            return aside.journal().map(RepairJournal::values);
         } catch (IOException failure) {
             throw failure(failure);
         }
     }
 
     @Override
-    public void finishSetAside() {
+    public synchronized void finishSetAside() {
         try {
             RepairJournal.delete(config.dataDir());
+            retryMillis = Long.MIN_VALUE;
+            watchDirectories();
         } catch (IOException failure) {
             throw failure(failure);
         }

@@ -5,11 +5,26 @@ import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
 import io.zookit.integrity.IntegrityOptions;
+import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.storage.StorageSelection;
 
-/** Reads the {@link IntegrityOptions} from a configuration. */
+/** Reads the {@link IntegrityOptions} and the required free space from a configuration. */
 public final class IntegritySettings {
+    /**
+     * The default minimum free disk space (the <em>floor</em>) for a small tree: enough for a few snapshots and many
+     * thousands of deletions.
+     */
+    private static final long FREE_SPACE_BYTES_MIN = 16L << 20;
+
     private IntegritySettings() {}
+
+    /** Returns the free-space floor. A configured value is used exactly; the default scales with the data size. */
+    public static FreeSpaceFloor freeSpaceFloor(Config config) {
+        long bytes = config.number("limits.freeSpaceFloorBytes");
+        return config.entry("limits.freeSpaceFloorBytes").isPresent()
+                ? FreeSpaceFloor.fixed(bytes)
+                : new FreeSpaceFloor(FREE_SPACE_BYTES_MIN, bytes);
+    }
 
     /** Returns the options for a server with the standard consensus of its mode. */
     public static IntegrityOptions of(Config config) {

@@ -53,7 +53,7 @@ record RepairJournal(String subdirectory, Map<String, byte[]> values) {
     }
 
     static void delete(Path dataDir) throws IOException {
-        Files.delete(dataDir.resolve(FILE));
+        Files.deleteIfExists(dataDir.resolve(FILE));
         Directories.force(dataDir);
     }
 }

@@ -4,10 +4,12 @@ import io.zookit.config.Config;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -15,14 +17,14 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Moves the files of all storages into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
+ * Moves the files of the configured storage into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
  * there, and they stay on their volume, which may be mounted at the data directory.
  */
 public final class SetAsideDirectories {
@@ -89,18 +91,56 @@ public final class SetAsideDirectories {
         return StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(StorageSelection.name(config));
     }
 
-    /** Returns what has to be moved. An empty storage would refuse to start beside the data of another one. */
-    Set<Path> paths() throws IOException {
-        Set<Path> paths = new TreeSet<>(ownPaths());
-        StorageOwnership ownership = StorageOwnership.read(config.dataDir(), config.dataLogDir());
-        for (String storage : ownership.storages()) {
-            paths.addAll(ownership.paths(storage));
-        }
+    /** Returns the journal of an interrupted repair. It is void if nothing has been moved, or everything was moved back. */
+    Optional<RepairJournal> journal() throws IOException {
+        Optional<RepairJournal> journal = RepairJournal.read(config.dataDir());
+        return journal.isPresent() && isUsed(journal.get().subdirectory()) ? journal : Optional.empty();
+    }
+
+    /** Returns the subdirectory into which an interrupted repair has moved files, if there is one. */
+    public Optional<String> interruptedRepair() throws IOException {
+        return journal().map(RepairJournal::subdirectory);
+    }
+
+    private boolean isUsed(String name) throws IOException {
         for (Path directory : directories()) {
-            StoredData.in(directory).forEach(data -> paths.add(data.folder()));
+            try (Stream<Path> entries =
+                    Files.isDirectory(directory.resolve(name)) ? Files.list(directory.resolve(name)) : Stream.empty()) {
+                if (entries.findAny().isPresent()) {
+                    return true;
+                }
+            }
         }
-        paths.removeIf(path -> directories().contains(path) || isName(String.valueOf(path.getFileName())));
-        return paths;
+        return false;
+    }
+
+    /** Returns why the files cannot be moved, as a phrase without paths. */
+    Optional<String> obstacle() throws IOException {
+        for (Path path : ownPaths()) {
+            if (Files.isSymbolicLink(path) || (Files.isDirectory(path) && isMountPoint(path))) {
+                return Optional.of("the storage directory is a symbolic link or a mount point");
+            }
+            if (!Files.isWritable(path.resolveSibling("")) || (Files.isDirectory(path) && !Files.isWritable(path))) {
+                return Optional.of("the storage directory or its parent is not writable");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * A bind mount may have the device number of its parent. But a rename across mounts is refused even before the file is
+     * looked up, so renaming a file that does not exist shows the boundary.
+     */
+    private static boolean isMountPoint(Path directory) throws IOException {
+        String absent = "absent-" + UUID.randomUUID();
+        try {
+            Files.move(directory.resolve(absent), directory.resolveSibling(absent), StandardCopyOption.ATOMIC_MOVE);
+            return false;
+        } catch (AtomicMoveNotSupportedException otherMount) {
+            return true;
+        } catch (NoSuchFileException | AccessDeniedException sameMount) {
+            return false;
+        }
     }
 
     /**
@@ -109,18 +149,28 @@ public final class SetAsideDirectories {
      * @param moved receives the old and the new path of each move
      */
     public void moveInto(String name, BiConsumer<Path, Path> moved) throws IOException {
-        for (Path path : paths()) {
+        for (Path path : ownPaths()) {
             Path subdirectory = Files.createDirectories(path.resolveSibling(name));
             Path target = subdirectory.resolve(path.getFileName());
             // If the target exists, the path already belongs to the new storage.
             if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-                Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
+                move(path, target);
                 moved.accept(path, target);
                 Directories.force(subdirectory);
             }
         }
         for (Path directory : directories()) {
             Directories.force(directory);
+        }
+    }
+
+    /** Leaves no empty subdirectory after a failure, because it would count as a repair. */
+    private static void move(Path path, Path target) throws IOException {
+        try {
+            Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failure) {
+            var unused = target.resolveSibling("").toFile().delete();
+            throw failure;
         }
     }
 }

@@ -78,6 +78,11 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
     }
 
     @Override
+    public void leaveFile(long snapshotZxid) {
+        stored.leaveFile(snapshotZxid);
+    }
+
+    @Override
     public void roll() {
         stored.roll();
     }

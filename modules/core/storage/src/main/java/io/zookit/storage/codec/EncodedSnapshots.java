@@ -5,6 +5,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -38,12 +39,12 @@ record EncodedSnapshots(SnapshotStore stored, Coding coding) implements Snapshot
     public void read(long zxid, SnapshotSink sink) {
         try {
             stored.read(zxid, new BlockReader(sink, coding, zxid));
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             throw corrupt;
         } catch (StorageException undecodable) {
             // A storage may verify its checksum last, and a corrupt block can look like one with an unknown key.
             throw SnapshotStore.verify(stored, zxid, () -> {})
-                    .filter(CorruptStorageException.class::isInstance)
+                    .filter(StorageException::isDamage)
                     .orElse(undecodable);
         }
     }

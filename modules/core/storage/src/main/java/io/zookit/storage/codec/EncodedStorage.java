@@ -9,6 +9,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageCodec;
 import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class EncodedStorage implements Storage {
         // Recovery skips the start of the log, but a follower may need it. Its key must therefore be present now.
         try (LogReader oldest = log.read(-1)) {
             oldest.next();
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             if (original == null) {
                 LOG.warn("The oldest log record is unreadable: {}", corrupt.getMessage());
             }
@@ -109,6 +110,12 @@ public final class EncodedStorage implements Storage {
     @Override
     public Optional<Storage> readOnlyView() {
         return stored.readOnlyView().map(view -> new EncodedStorage(view, codecId, coding.codec(), this));
+    }
+
+    @Override
+    public Optional<Storage> lockedView() {
+        openCodec();
+        return stored.lockedView().map(view -> new EncodedStorage(view, codecId, coding.codec(), this));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.zookit.storage.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -50,7 +51,7 @@ final class EncodedValues implements ValueStore {
             if (catalog != null) {
                 new String(catalog, UTF_8).lines().forEach(names::add);
             }
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             repairs.add(corrupt.getMessage() + "; the catalog is rebuilt as the values are used");
         }
     }
@@ -76,7 +77,7 @@ final class EncodedValues implements ValueStore {
             }
             write(name, decode(name, encoded));
             return true;
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             // The caller that needs the value gets this exception, and decides what the loss means.
             return false;
         }
@@ -116,7 +117,7 @@ final class EncodedValues implements ValueStore {
         try {
             byte[] previous = stored.get(name);
             return (byte) (previous != null && previous.length > 0 && previous[0] == 'A' ? 'B' : 'A');
-        } catch (CorruptStorageException nothingToPreserve) {
+        } catch (CorruptStorageException | UnreadableStorageException nothingToPreserve) {
             return 'A';
         }
     }

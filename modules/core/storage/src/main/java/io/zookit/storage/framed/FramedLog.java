@@ -7,6 +7,7 @@ import io.zookit.spi.storage.TransactionLog;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A transaction log in {@link LogSegment}s, with one frame for each sync. Thread-safe. */
 final class FramedLog implements TransactionLog {
@@ -28,8 +29,10 @@ final class FramedLog implements TransactionLog {
     private boolean isSealed;
     private boolean rolled;
     private boolean failed;
+    private @Nullable LeftSegment left;
+    private final LogEnd found;
 
-    /** Opens the log, and repairs what a crash has left. If that fails, the index still shows all segments, for a salvage. */
+    /** Finds the end of the log. Call {@link #repair} before writing. If this fails, the index still shows all segments, for a salvage. */
     FramedLog(Blobs blobs, LogIndex index, List<String> repairs) {
         this.blobs = blobs;
         this.index = index;
@@ -44,12 +47,28 @@ final class FramedLog implements TransactionLog {
                 throw blobs.corrupt(segment.name(), 0, "another segment begins with the same zxid");
             }
         }
-        LogEnd end = LogEnd.recover(blobs, index.all(), repairs);
-        appendedZxid = end.zxid();
-        writtenZxid = end.zxid();
-        segmentBytes = end.offset();
-        isSealed = end.isSealed();
-        index.lastZxid(end.zxid());
+        left = LeftSegment.find(blobs);
+        found = LogEnd.find(blobs, index.all(), left, repairs);
+        appendedZxid = found.zxid();
+        writtenZxid = found.zxid();
+        segmentBytes = found.offset();
+        isSealed = found.isSealed();
+        index.lastZxid(found.zxid());
+    }
+
+    /** Removes what a crash has left. */
+    synchronized void repair() {
+        found.repair().run();
+        if (segmentBytes != LogEnd.LEFT) {
+            deleteMark();
+        }
+    }
+
+    private void deleteMark() {
+        if (left != null) {
+            left.delete(blobs);
+            left = null;
+        }
     }
 
     @Override
@@ -110,12 +129,17 @@ final class FramedLog implements TransactionLog {
             return;
         }
         long first = batch.getLong(0);
-        if (writtenZxid == 0 || rolled || segmentBytes >= SEGMENT_BYTES_MAX || first != writtenZxid + 1) {
+        if (writtenZxid == 0
+                || rolled
+                || segmentBytes == LogEnd.LEFT
+                || segmentBytes >= SEGMENT_BYTES_MAX
+                || first != writtenZxid + 1) {
             index.all().put(first, new LogSegment(first, writtenZxid));
             segmentBytes = 0;
             rolled = false;
         }
         writeFrame(batch.flip());
+        deleteMark();
         writtenZxid = appendedZxid;
         batch = batch.capacity() > BATCH_BYTES_MAX ? ByteBuffer.allocate(BUFFER_BYTES) : batch.clear();
     }
@@ -137,6 +161,20 @@ final class FramedLog implements TransactionLog {
     @Override
     public synchronized void roll() {
         rolled = true;
+    }
+
+    /** Keeps the older segments, which a {@link #retire} would delete. */
+    @Override
+    public synchronized void leaveFile(long snapshotZxid) {
+        if (writtenZxid != snapshotZxid) {
+            retire(snapshotZxid, snapshotZxid);
+        } else if (writtenZxid != 0 && segmentBytes != LogEnd.LEFT) {
+            LeftSegment mark = new LeftSegment(index.all().lastEntry().getValue(), writtenZxid);
+            write(() -> mark.write(blobs));
+            left = mark;
+            segmentBytes = LogEnd.LEFT;
+            isSealed = true;
+        }
     }
 
     @Override
@@ -184,6 +222,7 @@ final class FramedLog implements TransactionLog {
 
     /** Deletes the newest segment first, so that a crash leaves no gap. */
     private void removeSegmentsAfter(long zxid) {
+        deleteMark();
         index.lastZxid(zxid);
         index.removing();
         appendedZxid = zxid;

@@ -1,7 +1,6 @@
 package io.zookit.storage.framed;
 
 import io.zookit.model.Zxid;
-import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.StorageException;
 import java.nio.ByteBuffer;
@@ -50,7 +49,7 @@ final class FramedLogReader implements LogReader {
                 }
             } catch (StorageException failure) {
                 if (!index.hasRemovedSince(removals)) {
-                    if (failure instanceof CorruptStorageException) {
+                    if (failure.isDamage()) {
                         index.markDamaged(open.segment());
                     }
                     throw failure;

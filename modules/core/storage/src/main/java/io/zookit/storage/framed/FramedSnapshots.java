@@ -7,6 +7,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import io.zookit.storage.format.SnapshotDeserializer;
 import io.zookit.storage.format.SnapshotSerializer;
@@ -40,7 +41,7 @@ final class FramedSnapshots implements SnapshotStore {
     /** One blob. Of several with the same zxid, the latest is the snapshot. */
     private record Blob(String name, long zxid, long millis) {}
 
-    /** Opens the store, and deletes a snapshot that a crash has interrupted. */
+    /** Opens the store without changing it. */
     FramedSnapshots(Blobs blobs, ValueStore values, ServerClock clock, List<String> repairs) {
         this.blobs = blobs;
         this.values = values;
@@ -48,14 +49,14 @@ final class FramedSnapshots implements SnapshotStore {
         try {
             byte[] name = values.get(UNFINISHED);
             unfinished = name == null ? "" : new String(name, StandardCharsets.US_ASCII);
-        } catch (CorruptStorageException corrupt) {
+        } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             repairs.add(corrupt.getMessage() + "; an unfinished snapshot is treated as a corrupt one");
         }
-        deleteUnfinished();
         var unused = complete();
     }
 
-    private void deleteUnfinished() {
+    /** Deletes a snapshot that was interrupted. */
+    void deleteUnfinished() {
         if (!unfinished.isEmpty()) {
             blobs.delete(unfinished);
         }

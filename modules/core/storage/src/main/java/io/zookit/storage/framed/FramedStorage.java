@@ -2,6 +2,7 @@ package io.zookit.storage.framed;
 
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +30,9 @@ public final class FramedStorage implements Storage {
     private final Path logDirectory;
     private final ServerClock clock;
     private final List<String> repairs = new CopyOnWriteArrayList<>();
+    private final Consumer<CorruptStorageException> onDamagedWrite;
     private boolean needsClosing;
+    private boolean writable;
     private volatile @Nullable FramedArchive archive;
     private volatile @Nullable Parts parts;
 
@@ -36,6 +40,17 @@ public final class FramedStorage implements Storage {
 
     /** Creates the unopened storage. The plugin receives the two directories. */
     public FramedStorage(ByteStorage plugin, Path data, Path logDirectory, ServerClock clock) {
+        this(plugin, data, logDirectory, clock, damage -> {});
+    }
+
+    /** @param onDamagedWrite receives the damage that the engine reports during a write */
+    public FramedStorage(
+            ByteStorage plugin,
+            Path data,
+            Path logDirectory,
+            ServerClock clock,
+            Consumer<CorruptStorageException> onDamagedWrite) {
+        this.onDamagedWrite = onDamagedWrite;
         this.plugin = plugin;
         this.guard = new CallGuard(plugin.getClass().getClassLoader());
         this.data = data;
@@ -45,11 +60,22 @@ public final class FramedStorage implements Storage {
 
     @Override
     public synchronized void open() {
-        PluginCalls inData = new PluginCalls(guard, data);
+        if (parts == null) {
+            openForReading();
+        }
+        parts().snapshots().deleteUnfinished();
+        parts().log().repair();
+        writable = true;
+    }
+
+    /** Opens the engine, and leaves an incomplete write in place. {@link #open} may follow. */
+    public synchronized void openForReading() {
+        PluginCalls inData = new PluginCalls(guard, data, onDamagedWrite);
         needsClosing = true;
-        inData.write("open the storage", () -> plugin.open(data, logDirectory));
+        inData.run("open the storage", () -> plugin.open(data, logDirectory));
         ValueStore values = new ChecksummedValues(plugin, inData);
-        Blobs segments = new Blobs(inData.read("get the log", plugin::log), new PluginCalls(guard, logDirectory));
+        Blobs segments = new Blobs(
+                inData.read("get the log", plugin::log), new PluginCalls(guard, logDirectory, onDamagedWrite));
         FramedSnapshots snapshots = new FramedSnapshots(
                 new Blobs(inData.read("get the snapshots", plugin::snapshots), inData), values, clock, repairs);
         // Even if the log turns out to be corrupt, a member needs its epochs, and a salvage needs the intact records.
@@ -115,7 +141,7 @@ public final class FramedStorage implements Storage {
         needsClosing = false;
         Parts open = parts;
         try {
-            if (open != null) {
+            if (open != null && writable) {
                 open.log().seal();
             }
         } catch (StorageException failure) {

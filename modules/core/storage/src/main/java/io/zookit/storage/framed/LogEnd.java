@@ -2,46 +2,62 @@ package io.zookit.storage.framed;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of the newest segment, as startup finds it.
+ * The end of the log, as startup finds it.
  *
- * @param zxid its last record, or 0 if it has none
- * @param offset the end of its last valid frame
+ * @param zxid the last record, or 0 if there is none
+ * @param offset the end of the last valid frame, or {@link #LEFT}
  * @param isSealed whether that frame marks a clean shutdown
+ * @param repair removes an incomplete write, and makes the rest durable
  */
-record LogEnd(long zxid, long offset, boolean isSealed) {
-    /** Removes an incomplete write from the log, and from the map if it was the first of its segment. */
-    static LogEnd recover(Blobs blobs, NavigableMap<Long, LogSegment> segments, List<String> repairs) {
+record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
+    /** The offset in a segment that must not receive further records. */
+    static final long LEFT = -1;
+
+    private static final Runnable NOTHING = () -> {};
+
+    /**
+     * Finds the end without changing a blob. Removes the newest segment from the map if it has only an incomplete write.
+     *
+     * @param left the mark of a segment that need not be readable, if there is one
+     */
+    static LogEnd find(
+            Blobs blobs, NavigableMap<Long, LogSegment> segments, @Nullable LeftSegment left, List<String> repairs) {
         if (segments.isEmpty()) {
-            return new LogEnd(0, 0, true);
+            return new LogEnd(0, 0, true, NOTHING);
         }
         LogSegment newest = segments.lastEntry().getValue();
-        LogEnd end = scan(blobs, newest, true);
-        LogEnd result = end.zxid == 0 ? endBefore(blobs, newest, segments.lowerEntry(newest.firstZxid())) : end;
+        LogEnd end = scan(blobs, newest, left, true);
+        if (end.offset == LEFT) {
+            return end;
+        }
+        LogEnd result = end.zxid == 0 ? endBefore(blobs, newest, segments.lowerEntry(newest.firstZxid()), left) : end;
         long incomplete = blobs.length(newest.name()) - end.offset;
         if (incomplete > 0) {
             repairs.add(blobs.describe(newest.name()) + ": truncated an incomplete write of " + incomplete + " bytes");
         }
         if (end.zxid == 0) {
-            blobs.delete(newest.name());
             segments.remove(newest.firstZxid());
-        } else {
+            return new LogEnd(result.zxid, result.offset, result.isSealed, () -> blobs.delete(newest.name()));
+        }
+        return new LogEnd(end.zxid, end.offset, end.isSealed, () -> {
             if (incomplete > 0) {
                 blobs.truncate(newest.name(), end.offset);
             }
             // The last write of a killed process may be in the page cache only.
             blobs.sync(newest.name());
-        }
-        return result;
+        });
     }
 
-    private static LogEnd endBefore(Blobs blobs, LogSegment empty, Map.@Nullable Entry<Long, LogSegment> previous) {
-        LogEnd end = previous == null ? new LogEnd(0, 0, true) : scan(blobs, previous.getValue(), false);
+    private static LogEnd endBefore(
+            Blobs blobs, LogSegment empty, Map.@Nullable Entry<Long, LogSegment> previous, @Nullable LeftSegment left) {
+        LogEnd end = previous == null ? new LogEnd(0, 0, true, NOTHING) : scan(blobs, previous.getValue(), left, false);
         if (end.zxid != empty.previousZxid()) {
             throw blobs.corrupt(
                     empty.name(),
@@ -49,6 +65,20 @@ record LogEnd(long zxid, long offset, boolean isSealed) {
                     "it has no record, and the log before it does not end with " + Zxid.text(empty.previousZxid()));
         }
         return end;
+    }
+
+    /** Reads even a segment that was left, because an earlier release ignores the mark and may have appended to it. */
+    private static LogEnd scan(Blobs blobs, LogSegment segment, @Nullable LeftSegment left, boolean mayBeIncomplete) {
+        if (left == null || !left.segment().equals(segment)) {
+            return scan(blobs, segment, mayBeIncomplete);
+        }
+        LogEnd marked = new LogEnd(left.lastZxid(), LEFT, true, NOTHING);
+        try {
+            LogEnd end = scan(blobs, segment, mayBeIncomplete);
+            return end.zxid > marked.zxid ? end : marked;
+        } catch (CorruptStorageException | UnreadableStorageException expected) {
+            return marked;
+        }
     }
 
     /** Each frame is synced before the next one is appended, so only the last one can be incomplete. */
@@ -67,6 +97,6 @@ record LogEnd(long zxid, long offset, boolean isSealed) {
         if (frames.offset() < blobs.length(segment.name())) {
             throw blobs.corrupt(segment.name(), frames.offset(), "bytes are missing");
         }
-        return new LogEnd(cursor.zxid(), frames.frameOffset(), cursor.batch().limit() == 0);
+        return new LogEnd(cursor.zxid(), frames.frameOffset(), cursor.batch().limit() == 0, NOTHING);
     }
 }

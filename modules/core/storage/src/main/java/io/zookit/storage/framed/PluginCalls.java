@@ -1,25 +1,49 @@
 package io.zookit.storage.framed;
 
 import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.guard.CallGuard;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
-/** Calls a {@link ByteStorage} through a {@link CallGuard}, and turns its failures into storage exceptions. Thread-safe. */
-record PluginCalls(CallGuard guard, Path location) {
+/**
+ * Calls a {@link ByteStorage} through a {@link CallGuard}, and turns its failures into storage exceptions. Thread-safe.
+ *
+ * @param onDamagedWrite receives the damage that the engine reports during a write
+ */
+record PluginCalls(CallGuard guard, Path location, Consumer<CorruptStorageException> onDamagedWrite) {
     /** A call without a result. */
     interface Action {
         void run() throws Exception;
     }
 
-    /** @param attempt completes the message "cannot ... in (location)" */
+    /**
+     * Repeats a read that the device fails, because one error of a network volume must not count as damage.
+     *
+     * @param attempt completes the message "cannot ... in (location)"
+     */
     <T> T read(String attempt, Callable<T> call) {
-        return call(attempt, true, call);
+        try {
+            return call(attempt, true, call);
+        } catch (UnreadableStorageException first) {
+            return call(attempt, true, call);
+        }
     }
 
     void write(String attempt, Action action) {
+        try {
+            run(attempt, action);
+        } catch (CorruptStorageException damage) {
+            onDamagedWrite.accept(damage);
+            throw damage;
+        }
+    }
+
+    /** Runs a call whose damage need not be remembered, because a restart finds it again or does not depend on it. */
+    void run(String attempt, Action action) {
         var unused = call(attempt, false, () -> {
             action.run();
             return true;

@@ -84,6 +84,11 @@ record GuardedLog(TransactionLog given, CallGuard guard) implements TransactionL
     }
 
     @Override
+    public void leaveFile(long snapshotZxid) {
+        guard.run(() -> given.leaveFile(snapshotZxid));
+    }
+
+    @Override
     public void roll() {
         guard.run(given::roll);
     }

@@ -134,6 +134,11 @@ public final class GuardedStorage implements Storage {
     }
 
     @Override
+    public Optional<Storage> lockedView() {
+        return guard.call(given::lockedView).map(view -> new GuardedStorage(view, loader));
+    }
+
+    @Override
     public Optional<StorageInventory> inventory() {
         return guard.call(given::inventory).map(inventory -> new Inventory(inventory, guard));
     }

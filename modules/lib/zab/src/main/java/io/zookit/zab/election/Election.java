@@ -61,6 +61,7 @@ public final class Election {
     private final PeerHistories peers;
     private final Eligibility eligibility;
     private final EmptyHistoryRule emptyHistory;
+    private final RepairProof repairProof;
     private final ElectionLinkMonitor linkMonitor = new ElectionLinkMonitor();
 
     /** The last notification from each non-voter. */
@@ -104,6 +105,7 @@ public final class Election {
         this.peers = new PeerHistories(storage, members);
         this.eligibility = new Eligibility(clock, effects, storage, members, peers, stored);
         this.emptyHistory = new EmptyHistoryRule(storage, members, peers, stored.emptyVote() == EmptyVote.AMONG_EMPTY);
+        this.repairProof = new RepairProof(storage, members, peers, stored);
         this.configOf = members.active();
         this.config = configOf.text();
     }
@@ -118,6 +120,10 @@ public final class Election {
 
     public EmptyHistoryRule emptyHistory() {
         return emptyHistory;
+    }
+
+    public RepairProof repairProof() {
+        return repairProof;
     }
 
     public long round() {

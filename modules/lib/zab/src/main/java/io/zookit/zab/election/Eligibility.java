@@ -39,6 +39,9 @@ public final class Eligibility {
      */
     private final boolean mayHelp;
 
+    /** Whether the operator leaves it to this server to decide if it votes without data. */
+    private final boolean decidesWhenEmpty;
+
     /** The candidate that this server votes for under {@code mayHelp}, or {@link Membership#NO_SERVER}. */
     private long helped = Membership.NO_SERVER;
 
@@ -61,7 +64,9 @@ public final class Eligibility {
         this.peers = peers;
         this.yields = stored.yields();
         this.abstains = !stored.votes() || isDamaged();
-        this.mayHelp = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
+        this.decidesWhenEmpty = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
+        // The setting concerns empty directories, not a member that is being repaired.
+        this.mayHelp = decidesWhenEmpty || isDamaged() || stored.unsynced() == Unsynced.YES;
     }
 
     /** Restores the right to vote, because this server has the history of a quorum. */
@@ -179,7 +184,7 @@ public final class Eligibility {
      * formed the epoch must therefore have lost the transactions, and the epoch is invalid.
      */
     public boolean provesDataLoss(long serverId, ElectionNotification vote) {
-        return mayHelp
+        return decidesWhenEmpty
                 && storage.log().lastZxid() == 0
                 && vote.state() == PeerState.LOOKING
                 && vote.leader() == serverId

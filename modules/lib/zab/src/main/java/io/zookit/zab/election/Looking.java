@@ -13,7 +13,9 @@ import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -115,7 +117,7 @@ public final class Looking extends ActiveRole {
         } else if (unableToLead != election.eligibility().cannotLead()) {
             voteAgain();
         } else if (clock.nowMillis() >= decideMillis) {
-            decide(election.vote(), election.round());
+            decide(election.vote(), election.round(), ofRound);
         } else if (clock.nowMillis() >= notifyMillis) {
             notifyPauseMillis =
                     Math.min(2 * notifyPauseMillis, settings.timing().resendMax());
@@ -376,7 +378,8 @@ public final class Looking extends ActiveRole {
         if (election.eligibility().isDamaged()) {
             // The others have every committed transaction only if each quorum includes one of them, as with two voters.
             LongPredicate lacksData = id -> !ofRound.containsKey(id);
-            return (isNeeded || (!members.activeQuorum().holds(lacksData) && members.proposed() == null)) && repair();
+            return (isNeeded || (!members.activeQuorum().holds(lacksData) && members.proposed() == null))
+                    && repair(best.leader(), ofRound);
         }
         election.eligibility().help(best.leader());
         propose(best);
@@ -539,7 +542,7 @@ public final class Looking extends ActiveRole {
                 return;
             }
         }
-        decide(vote, election.round());
+        decide(vote, election.round(), ofRound);
     }
 
     /**
@@ -575,14 +578,14 @@ public final class Looking extends ActiveRole {
         if (received.round() == election.round()) {
             ofRound.put(serverId, received);
             if (members.activeQuorum().holds(id -> inRound(id, vote, received)) && leads(ofRound, received)) {
-                decide(vote, received.round());
+                decide(vote, received.round(), ofRound);
                 return;
             }
         }
         settled.put(serverId, received);
         missedVote.add(serverId);
         if (members.activeQuorum().holds(id -> sameSettled(settled.get(id), received)) && leads(settled, received)) {
-            decide(vote, received.round());
+            decide(vote, received.round(), settled);
         }
     }
 
@@ -626,8 +629,24 @@ public final class Looking extends ActiveRole {
         return ofLeader != null && ofLeader.state() == PeerState.LEADING;
     }
 
-    /** Sets damaged data aside, if the driver allows that. Otherwise the responses to the next notification cause a retry. */
-    private boolean repair() {
+    /**
+     * Sets damaged data aside, if a leader continues its history and the driver allows that. Otherwise the responses to the next
+     * notification cause a retry.
+     */
+    private boolean repair(long leader, Map<Long, ElectionNotification> votes) {
+        ElectionNotification ofLeader = votes.get(leader);
+        if (ofLeader == null || ofLeader.leader() != leader) {
+            return false;
+        }
+        List<Long> supporters = votes.entrySet().stream()
+                .filter(vote -> vote.getValue().leader() == leader)
+                .map(Map.Entry::getKey)
+                .toList();
+        Optional<String> doubt = election.repairProof().doubt(ofLeader, supporters);
+        if (doubt.isPresent()) {
+            storage.repairRefused(doubt.get());
+            return false;
+        }
         boolean allowed = storage.maySetAside();
         if (allowed) {
             transitions.setDataAside();
@@ -635,11 +654,11 @@ public final class Looking extends ActiveRole {
         return allowed;
     }
 
-    private void decide(Vote vote, long round) {
+    private void decide(Vote vote, long round, Map<Long, ElectionNotification> votes) {
         if (election.eligibility().isDamaged()) {
             // This server supports no candidate, so a quorum of the others has reported this leader.
             if (vote.leader() != members.self()) {
-                repair();
+                repair(vote.leader(), votes);
             }
             return;
         }

@@ -99,6 +99,11 @@ public final class LocalStorage {
         return !log.isBusy() && epochs.areDurable() && syncMark.isDurable() && disk.maySetDataAside();
     }
 
+    /** See {@link StorageEffects#repairRefused}. */
+    public void repairRefused(String reason) {
+        disk.repairRefused(reason);
+    }
+
     /** Replaces damaged data with the state of a server that has lost its data. The accepted epoch is kept. */
     public void setAside() {
         clear(disk::setDataAside);

@@ -44,6 +44,9 @@ public interface StorageEffects {
         truncate(0);
     }
 
+    /** Reports that damaged data is kept, because nothing proves that the leader continues its history. */
+    default void repairRefused(String reason) {}
+
     /** Returns whether the driver allows {@link #setDataAside} now. If not, the node retries later. */
     default boolean maySetDataAside() {
         return false;
@@ -51,7 +54,8 @@ public interface StorageEffects {
 
     /**
      * Atomically replaces the stored state with an empty history, current epoch 0 and the mark {@link Unsynced#YES}. The
-     * accepted epoch and the membership are kept. {@code ZabNode.truncated} follows with 0.
+     * accepted epoch and the membership are kept. {@code ZabNode.truncated} follows with 0, after
+     * {@code ZabNode.repairFailed} if the files could not be replaced.
      */
     default void setDataAside() {
         throw new IllegalStateException("this driver cannot set its data aside");

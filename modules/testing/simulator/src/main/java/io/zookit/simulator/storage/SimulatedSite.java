@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 public final class SimulatedSite implements StorageSite {
     private static final Path DIRECTORY = Path.of("/site");
     private static final String JOURNAL = "journal";
+    private static final String ORIGIN = "origin";
     private static final String SEPARATOR = "\t";
 
     private final SimulatedDisk disk;
@@ -67,9 +68,13 @@ public final class SimulatedSite implements StorageSite {
     private void writeJournal(int generation, Map<String, byte[]> values) {
         List<String> fields = new ArrayList<>(List.of(Integer.toString(generation)));
         values.forEach((name, value) -> fields.addAll(List.of(name, new String(value, StandardCharsets.UTF_8))));
+        write(JOURNAL, String.join(SEPARATOR, fields));
+    }
+
+    private void write(String name, String text) {
         try {
             new ValueFiles(disk, disk.createDirectories(DIRECTORY), Set.of())
-                    .put(JOURNAL, String.join(SEPARATOR, fields).getBytes(StandardCharsets.UTF_8));
+                    .put(name, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException failure) {
             throw DiskFailure.of("create", DIRECTORY, failure);
         }
@@ -92,13 +97,16 @@ public final class SimulatedSite implements StorageSite {
 
     @Override
     public List<Path> setAside(Map<String, byte[]> keptValues) {
+        if (readJournal(disk).length > 1) {
+            return List.of();
+        }
         int old = generation(disk);
         writeJournal(old + 1, keptValues);
         return List.of(dataDirectory(old), logDirectory(old));
     }
 
     @Override
-    public Optional<Map<String, byte[]>> resumeSetAside() {
+    public Optional<Map<String, byte[]>> unfinishedSetAside() {
         if (generation(disk) > 0) {
             try {
                 disk.forceDirectory(DIRECTORY);
@@ -112,6 +120,19 @@ public final class SimulatedSite implements StorageSite {
             values.put(fields[i], fields[i + 1].getBytes(StandardCharsets.UTF_8));
         }
         return values.isEmpty() ? Optional.empty() : Optional.of(values);
+    }
+
+    @Override
+    public void recordOrigin(long origin) {
+        if (origin != recordedOrigin()) {
+            write(ORIGIN, Long.toString(origin));
+        }
+    }
+
+    @Override
+    public long recordedOrigin() {
+        byte[] origin = new ValueFiles(disk, DIRECTORY, Set.of()).get(ORIGIN);
+        return origin == null ? 0 : Long.parseLong(new String(origin, StandardCharsets.UTF_8));
     }
 
     @Override

@@ -104,6 +104,12 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
         return storage.readOnlyView();
     }
 
+    /** Returns no view, because the storage is already open. */
+    @Override
+    public Optional<Storage> lockedView() {
+        return Optional.empty();
+    }
+
     /** Returns no inventory, because a simulated disk records no file times and has no capacity. */
     @Override
     public Optional<StorageInventory> inventory() {

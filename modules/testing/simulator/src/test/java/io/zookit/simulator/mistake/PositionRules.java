@@ -51,7 +51,6 @@ public final class PositionRules implements Supplier<List<String>> {
             append(files, Zxid.of(2, 1));
         }
         try (DataRepair repair = open(disk)) {
-            repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));
             return repair.state() == DataState.DAMAGED;
         }
     }
@@ -78,6 +77,8 @@ public final class PositionRules implements Supplier<List<String>> {
         SimulatedSite site = new SimulatedSite(disk, () -> storage(disk), () -> true);
         DataRepair repair = new DataRepair(site.newStorage(), site, new IntegrityOptions(3, true, true));
         repair.open();
+        var unused =
+                repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));
         return repair;
     }
 

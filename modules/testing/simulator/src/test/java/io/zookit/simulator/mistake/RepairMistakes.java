@@ -25,17 +25,13 @@ public final class RepairMistakes {
                                     "zab",
                                     "Looking",
                                     "settled.put(serverId, received);",
-                                    "if (election.eligibility().isDamaged() && repair()) { return; } settled.put(serverId, received);"))),
+                                    "if (election.eligibility().isDamaged() && storage.maySetAside()) { transitions.setDataAside(); return; } settled.put(serverId, received);"))),
             entry(
                     Mutant.SET_ASIDE_WITHOUT_ROOM,
                     List.of(new Edit("integrity", "DataRepair", "site.obstacle()", "Optional.empty()"))),
             entry(
                     Mutant.REPAIR_LOSES_THE_ACCEPTED_EPOCH,
-                    List.of(new Edit(
-                            "integrity",
-                            "DataRepair",
-                            "values.highestEpoch()",
-                            "syncMark.equals(StoredValues.LOST) ? 0 : values.highestEpoch()"))),
+                    List.of(new Edit("integrity", "DataRepair", "Long.toString(values.highestEpoch())", "\"0\""))),
             entry(
                     Mutant.REPAIR_LOSES_THE_MEMBERSHIP,
                     List.of(new Edit(

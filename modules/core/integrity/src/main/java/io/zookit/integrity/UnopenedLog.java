@@ -1,4 +1,4 @@
-package io.zookit.cli;
+package io.zookit.integrity;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;

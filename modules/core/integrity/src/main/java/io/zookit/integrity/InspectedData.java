@@ -1,0 +1,178 @@
+package io.zookit.integrity;
+
+import io.zookit.integrity.Damage.Cost;
+import io.zookit.spi.storage.ForwardingStorage;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
+import io.zookit.spi.storage.ValueStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A storage that is locked and opened for a decision about its data. If it has a {@link Storage#lockedView}, no file changes
+ * before {@link #openForWriting}. The caller closes the storage itself after this object. Not thread-safe.
+ */
+public final class InspectedData implements AutoCloseable {
+    private final Storage files;
+    private final Storage view;
+    private final boolean isOpen;
+    private final StoredValues values;
+    private final byte[] snapshotFormat;
+    private final long newestSnapshot;
+    private final List<Damage> findings;
+
+    /**
+     * Opens a storage, and checks its values and the end of its log.
+     *
+     * @param files not yet open
+     * @throws StorageException if it cannot be opened for a reason other than damage
+     */
+    public InspectedData(Storage files, IntegrityOptions options) {
+        this.files = files;
+        Optional<Damage> unopened;
+        Storage opened = files;
+        try {
+            opened = files.lockedView().orElse(files);
+            opened.open();
+            unopened = Optional.empty();
+        } catch (StorageException failure) {
+            if (!failure.isDamage()) {
+                closeView(opened);
+            }
+            unopened = Optional.of(Damage.of(Cost.STATE, failure));
+        }
+        view = opened;
+        isOpen = unopened.isEmpty();
+        values = new StoredValues(valueStore(), files.location());
+        snapshotFormat = StoredValues.snapshotFormat(valueStore());
+        newestSnapshot = findNewestSnapshot();
+        findings = unopened.map(List::of).orElseGet(() -> new IntegrityCheck(view, options).values(values));
+    }
+
+    private ValueStore valueStore() {
+        return isOpen ? view.values() : StoredValues.withoutOpening(files);
+    }
+
+    /** Returns the storage to read, unless damage prevents opening it. */
+    public Optional<Storage> storage() {
+        return isOpen ? Optional.of(view) : Optional.empty();
+    }
+
+    public StoredValues values() {
+        return values;
+    }
+
+    /** Returns the damage that was found without reading a snapshot or the log. */
+    public List<Damage> findings() {
+        return findings;
+    }
+
+    /** Returns the {@link #findings} that keep a server from using the data. */
+    public List<Damage> lostState() {
+        return findings.stream().filter(damage -> damage.cost() == Cost.STATE).toList();
+    }
+
+    /** Returns what can still be read. The log ends at its first damage, and a damaged value counts as absent. */
+    public Optional<Storage> readable() {
+        ValueStore intact = new IntactValues(valueStore());
+        return isOpen
+                ? Optional.of(new Parts(view, view.log(), view.snapshots(), intact))
+                : files.archive()
+                        .map(archive -> new Parts(files, new UnopenedLog(archive), archive.snapshots(), intact));
+    }
+
+    /** See {@link StoredValues#snapshotFormat}. */
+    public byte[] snapshotFormat() {
+        return snapshotFormat.clone();
+    }
+
+    /** Returns the zxid in the name of the newest snapshot, or 0 if there is none or the names cannot be read. */
+    long newestSnapshot() {
+        return newestSnapshot;
+    }
+
+    private long findNewestSnapshot() {
+        try {
+            Optional<SnapshotStore> snapshots =
+                    isOpen ? Optional.of(view.snapshots()) : files.archive().map(StorageArchive::snapshots);
+            return snapshots
+                    .flatMap(store -> store.zxids().stream().findFirst())
+                    .orElse(0L);
+        } catch (StorageException failure) {
+            var unused = Damage.of(Cost.NONE, failure);
+            return 0;
+        }
+    }
+
+    /**
+     * The result of reading the files that a restart needs.
+     *
+     * @param zxid the last transaction before any damage
+     * @param isIntact whether a server could use the data
+     */
+    record Extent(long zxid, boolean isIntact) {}
+
+    /** @param progress runs for each record, and may throw an exception to abort the check */
+    Extent readState(Runnable progress) {
+        AtomicLong reached = new AtomicLong();
+        try {
+            readable().ifPresent(data -> {
+                StateReader reader = new StateReader(data, skipped -> {});
+                var unused = reader.loadSnapshot(zxid -> {
+                    data.snapshots().read(zxid, SnapshotSink.discarding(progress));
+                    reached.set(zxid);
+                    return zxid;
+                });
+                reader.replay((zxid, record) -> {
+                    reached.set(zxid);
+                    progress.run();
+                });
+            });
+            return new Extent(reached.get(), lostState().isEmpty());
+        } catch (StorageException failure) {
+            var unused = Damage.of(Cost.STATE, failure);
+            return new Extent(reached.get(), false);
+        }
+    }
+
+    /** Ends the inspection, and opens the storage itself, which removes what a crash has left. */
+    public void openForWriting() {
+        if (view != files) {
+            close();
+            files.open();
+        }
+    }
+
+    /** Closes the view. The storage keeps its locks. */
+    @Override
+    public void close() {
+        closeView(view);
+    }
+
+    private void closeView(Storage opened) {
+        if (opened != files) {
+            opened.close();
+        }
+    }
+
+    private record Parts(Storage wrapped, TransactionLog log, SnapshotStore snapshots, ValueStore values)
+            implements ForwardingStorage {}
+
+    private record IntactValues(ValueStore stored) implements ValueStore {
+        @Override
+        public byte @Nullable [] get(String name) {
+            return StoredValues.ifIntact(stored, name);
+        }
+
+        @Override
+        public void put(String name, byte[] value) {
+            throw new IllegalStateException("an inspection changes nothing");
+        }
+    }
+}

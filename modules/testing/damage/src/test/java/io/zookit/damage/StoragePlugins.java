@@ -1,0 +1,71 @@
+package io.zookit.damage;
+
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskStorageProvider;
+import io.zookit.kernel.PluginSource;
+import io.zookit.spi.PluginContext;
+import io.zookit.spi.PluginProvider;
+import io.zookit.spi.Setting;
+import io.zookit.spi.storage.ByteStorage;
+import io.zookit.spi.storage.ByteStorageProvider;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageProvider;
+import java.io.IOException;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.ServiceLoader;
+
+/** The plugins on the class path and the {@link FileEngine}, with the standard storages on a given disk. */
+final class StoragePlugins {
+    private static final ClassLoader WITHOUT_STORAGES = new ClassLoader(StoragePlugins.class.getClassLoader()) {
+        @Override
+        public Enumeration<URL> getResources(String name) throws IOException {
+            return name.endsWith(StorageProvider.class.getName())
+                    ? Collections.emptyEnumeration()
+                    : super.getResources(name);
+        }
+    };
+
+    private StoragePlugins() {}
+
+    static PluginSource on(DiskCalls disk) {
+        List<PluginProvider<?>> storages = new ArrayList<>(List.of(new Engine()));
+        for (StorageProvider provider :
+                ServiceLoader.load(StorageProvider.class, StoragePlugins.class.getClassLoader())) {
+            storages.add(provider instanceof DiskStorageProvider onDisk ? new OnDisk(onDisk, disk) : provider);
+        }
+        return PluginSource.several(PluginSource.services(WITHOUT_STORAGES), new PluginSource.Instances(storages));
+    }
+
+    private record OnDisk(DiskStorageProvider provider, DiskCalls disk) implements StorageProvider {
+        @Override
+        public String id() {
+            return provider.id();
+        }
+
+        @Override
+        public List<Setting> settings() {
+            return provider.settings();
+        }
+
+        @Override
+        public Storage create(PluginContext context) {
+            return provider.create(context, disk);
+        }
+    }
+
+    private static final class Engine implements ByteStorageProvider {
+        @Override
+        public String id() {
+            return FileEngine.ID;
+        }
+
+        @Override
+        public ByteStorage byteStorage(PluginContext context) {
+            return new FileEngine();
+        }
+    }
+}
