@@ -67,6 +67,11 @@ final class CachedValues implements ValueStore {
         return mark.isEmpty() || mark.equals(StoredValues.SYNCED);
     }
 
+    /** Returns the names of the values that have been read or written. */
+    Set<String> cachedNames() {
+        return Set.copyOf(cache.keySet());
+    }
+
     /** Sets a value in memory. {@link #rewriteDamaged} stores it. */
     void assume(String name, String text) {
         cache.put(name, text.getBytes(UTF_8));

@@ -57,6 +57,10 @@ public final class DataRepair implements AutoCloseable {
     private volatile OptionalLong readableZxid = OptionalLong.empty();
     private volatile boolean filesDamaged;
     private volatile boolean atRisk;
+
+    /** Whether a write has reported damage, which the background check cannot see. */
+    private volatile boolean writesFindDamage;
+
     private volatile String obstacle = NO_LEADER;
 
     /** @param files the plugin's storage, not yet open */
@@ -163,7 +167,10 @@ public final class DataRepair implements AutoCloseable {
         data.openForWriting();
         files.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
         StoredValues values = data.values();
-        storage.replace(activeData(files, values));
+        ActiveData writable = activeData(files, values);
+        // The background check can rewrite only the values that are in memory.
+        storage.values().cachedNames().forEach(writable.values()::get);
+        storage.replace(writable);
         restoreRedundant(values);
         // A crash may have come between storing the leader's snapshot and marking it as unconfirmed.
         boolean wasCopying =
@@ -295,8 +302,8 @@ public final class DataRepair implements AutoCloseable {
     public void leaderRejected(String reason) {
         if (!reason.equals(obstacle)) {
             LOG.error(
-                    "Conflicting data in the ensemble: {}. Keeping the data in {}. To continue with it, stop this server and run"
-                            + " zkTool.sh salvage --restored; to copy the leader's data instead, run zkTool.sh resync",
+                    "Conflicting data in the ensemble: {}. Keeping the data in {}. If the leader's data is right, stop this server and"
+                            + " run zkTool.sh resync. Otherwise see \"Corruption\" in the runbook",
                     reason,
                     files.location());
         }
@@ -370,6 +377,7 @@ public final class DataRepair implements AutoCloseable {
         moving = false;
         filesDamaged = false;
         atRisk = false;
+        writesFindDamage = false;
         readableZxid = OptionalLong.empty();
     }
 
@@ -377,7 +385,7 @@ public final class DataRepair implements AutoCloseable {
     public DataState state() {
         CachedValues values = storage.values();
         if (!options.isMember() || values.isSynced()) {
-            return atRisk ? DataState.AT_RISK : DataState.OK;
+            return atRisk || writesFindDamage ? DataState.AT_RISK : DataState.OK;
         }
         if (!values.cachedText(StoredValues.UNSYNCED).equals(StoredValues.DAMAGED)) {
             return DataState.COPYING;
@@ -430,6 +438,9 @@ public final class DataRepair implements AutoCloseable {
             }
             data.position().save();
         } catch (StorageException failure) {
+            if (failure.isDamage()) {
+                writesFindDamage = true;
+            }
             LOG.warn("Cannot record the position of the log: {}", failure.getMessage());
         }
     }

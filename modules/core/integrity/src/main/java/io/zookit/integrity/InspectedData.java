@@ -2,7 +2,6 @@ package io.zookit.integrity;
 
 import io.zookit.integrity.Damage.Cost;
 import io.zookit.spi.storage.ForwardingStorage;
-import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -20,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InspectedData implements AutoCloseable {
     private final Storage files;
-    private final Storage view;
+    private final IntegrityOptions options;
+    private Storage view;
     private final boolean isOpen;
     private final StoredValues values;
     private final byte[] snapshotFormat;
@@ -35,24 +35,28 @@ public final class InspectedData implements AutoCloseable {
      */
     public InspectedData(Storage files, IntegrityOptions options) {
         this.files = files;
-        Optional<Damage> unopened;
-        Storage opened = files;
+        this.options = options;
+        this.view = files;
         try {
-            opened = files.lockedView().orElse(files);
-            opened.open();
-            unopened = Optional.empty();
-        } catch (StorageException failure) {
-            if (!failure.isDamage()) {
-                closeView(opened);
-            }
-            unopened = Optional.of(Damage.of(Cost.STATE, failure));
+            Optional<Damage> unopened = open();
+            isOpen = unopened.isEmpty();
+            values = new StoredValues(valueStore(), files.location());
+            snapshotFormat = StoredValues.snapshotFormat(valueStore());
+            newestSnapshot = findNewestSnapshot();
+            findings = unopened.map(List::of).orElseGet(() -> new IntegrityCheck(view, options).values(values));
+        } catch (RuntimeException failure) {
+            close();
+            throw failure;
         }
-        view = opened;
-        isOpen = unopened.isEmpty();
-        values = new StoredValues(valueStore(), files.location());
-        snapshotFormat = StoredValues.snapshotFormat(valueStore());
-        newestSnapshot = findNewestSnapshot();
-        findings = unopened.map(List::of).orElseGet(() -> new IntegrityCheck(view, options).values(values));
+    }
+
+    private Optional<Damage> open() {
+        try {
+            view = files.lockedView().orElse(files);
+        } catch (StorageException failure) {
+            return Optional.of(Damage.of(Cost.STATE, failure));
+        }
+        return new IntegrityCheck(view, options).open();
     }
 
     private ValueStore valueStore() {
@@ -105,7 +109,9 @@ public final class InspectedData implements AutoCloseable {
                     .flatMap(store -> store.zxids().stream().findFirst())
                     .orElse(0L);
         } catch (StorageException failure) {
-            var unused = Damage.of(Cost.NONE, failure);
+            if (!failure.isDamage()) {
+                throw failure;
+            }
             return 0;
         }
     }
@@ -121,24 +127,11 @@ public final class InspectedData implements AutoCloseable {
     /** @param progress runs for each record, and may throw an exception to abort the check */
     Extent readState(Runnable progress) {
         AtomicLong reached = new AtomicLong();
-        try {
-            readable().ifPresent(data -> {
-                StateReader reader = new StateReader(data, skipped -> {});
-                var unused = reader.loadSnapshot(zxid -> {
-                    data.snapshots().read(zxid, SnapshotSink.discarding(progress));
-                    reached.set(zxid);
-                    return zxid;
-                });
-                reader.replay((zxid, record) -> {
-                    reached.set(zxid);
-                    progress.run();
-                });
-            });
-            return new Extent(reached.get(), lostState().isEmpty());
-        } catch (StorageException failure) {
-            var unused = Damage.of(Cost.STATE, failure);
-            return new Extent(reached.get(), false);
-        }
+        boolean isReadable = readable()
+                .filter(data -> new IntegrityCheck(data, options)
+                        .state(progress, reached::set).stream().noneMatch(damage -> damage.cost() == Cost.STATE))
+                .isPresent();
+        return new Extent(reached.get(), isReadable && lostState().isEmpty());
     }
 
     /** Ends the inspection, and opens the storage itself, which removes what a crash has left. */
@@ -152,12 +145,8 @@ public final class InspectedData implements AutoCloseable {
     /** Closes the view. The storage keeps its locks. */
     @Override
     public void close() {
-        closeView(view);
-    }
-
-    private void closeView(Storage opened) {
-        if (opened != files) {
-            opened.close();
+        if (view != files) {
+            view.close();
         }
     }
 

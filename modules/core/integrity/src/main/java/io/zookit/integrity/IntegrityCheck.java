@@ -9,6 +9,7 @@ import io.zookit.spi.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Checks stored data, and classifies damage by its cost. It changes nothing. Each method throws a {@link StorageException}
@@ -105,15 +106,24 @@ public final class IntegrityCheck {
      * @param progress runs for each znode, block and transaction, and may throw an exception to abort the check
      */
     public List<Damage> state(Runnable progress) {
+        return state(progress, zxid -> {});
+    }
+
+    /** @param reached receives the zxid of the valid snapshot, and then that of each transaction */
+    List<Damage> state(Runnable progress, LongConsumer reached) {
         List<Damage> skipped = new ArrayList<>();
         StateReader reader = new StateReader(
                 storage, failure -> skipped.add(new Damage(Cost.NONE, String.valueOf(failure.getMessage()))));
         try {
             var unused = reader.loadSnapshot(zxid -> {
                 storage.snapshots().read(zxid, SnapshotSink.discarding(progress));
+                reached.accept(zxid);
                 return zxid;
             });
-            reader.replay((zxid, record) -> progress.run());
+            reader.replay((zxid, record) -> {
+                reached.accept(zxid);
+                progress.run();
+            });
             return skipped;
         } catch (StorageException failure) {
             return List.of(Damage.of(Cost.STATE, failure));

@@ -13,7 +13,7 @@ final class PluginSources {
 
     /** Discovers the selected plugins, loading as few others as possible. */
     static Discovery find(PluginSource source, Set<PluginName> wanted, List<Problem> problems) {
-        if (source instanceof LoadedPlugins loaded && loaded.selection().equals(wanted)) {
+        if (source instanceof LoadedPlugins loaded && loaded.selection().containsAll(wanted)) {
             return loaded.discovery();
         }
         Discovery discovery = new Discovery(wanted, problems);

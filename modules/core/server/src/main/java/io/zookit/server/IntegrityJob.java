@@ -125,7 +125,7 @@ final class IntegrityJob implements JobRunner.Job {
 
     private boolean hasSameDirectories() {
         try {
-            site.requireSameDirectories();
+            site.requireSameDirectories(repair.state().awaitsRepair());
             return true;
         } catch (StorageException replaced) {
             if (!stopped) {
@@ -137,9 +137,11 @@ final class IntegrityJob implements JobRunner.Job {
     }
 
     private void recheck() {
+        boolean isFirst = nextRecheckMillis == Long.MIN_VALUE;
         long beganMillis = clock.monotonicMillis();
         try {
-            if (hasSameDirectories() && repair.recheck(this::checkStopped)) {
+            // Ignoring the first result paces the restarts if only the startup finds the damage.
+            if (hasSameDirectories() && site.hasAllDirectories() && repair.recheck(this::checkStopped) && !isFirst) {
                 stopped = true;
                 onDamageGone.run();
             }

@@ -74,7 +74,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         }
     }
 
-    /** Decides from the file names whether the chosen storage is empty, because opening a storage may repair its files. */
+    /** Decides from the file names whether the chosen storage is empty, because a running server may have locked it. */
     private static void validateData(Config config, Plugins plugins) {
         DataDirectories.validate(config);
         String chosen = StorageSelection.name(config);

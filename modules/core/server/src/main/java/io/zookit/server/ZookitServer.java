@@ -207,7 +207,7 @@ public final class ZookitServer implements AutoCloseable {
                 pipeline,
                 surroundings.clock(),
                 replaced -> fail("The check of the data directories", replaced),
-                () -> restart(inEffect::get, source));
+                () -> restart(inEffect::get, plugins.loaded()));
         running.push(integrity::stop);
         running.push(pipeline::close);
         running.push(transport::close);
@@ -504,6 +504,9 @@ public final class ZookitServer implements AutoCloseable {
     /** Handles a fatal failure. The server acknowledges nothing further, and a new thread closes all components. */
     private void fail(String where, Throwable cause) {
         reason = cause;
+        synchronized (stopped) {
+            closing = true;
+        }
         LOG.error(
                 "{} failed{}; stopping the server to avoid acknowledging writes that could be lost",
                 where,

@@ -34,6 +34,7 @@ public final class StorageOwnership {
     private static final String OWNER = "owner";
     private static final String PATHS = "paths.";
     private static final String SEPARATOR = "/";
+    private static final Set<String> STANDARD_FOLDERS = Set.of("mapdb-1", "version-2");
 
     private final Path file;
     private final List<Path> directories;
@@ -168,7 +169,10 @@ public final class StorageOwnership {
         }
         String named = new StoredData(path, 0).storage();
         if (isStandard(storage) || isStandard(named)) {
-            return named.equals(storage) && Files.isDirectory(path);
+            return named.equals(storage) && STANDARD_FOLDERS.contains(name) && Files.isDirectory(path);
+        }
+        if (Files.exists(file.resolveSibling(storage).resolve(StorageAdapters.LOCK_FILE))) {
+            return name.equals(storage) || name.equals(storage + "-log");
         }
         // Tools append ".until-" to what they set aside.
         return (name.equals(storage) || name.startsWith(storage + "-") || name.startsWith(storage + "."))

@@ -142,6 +142,7 @@ final class StorageBridge implements StorageEffects {
     @Override
     public void setDataAside() {
         keptZxid = 0;
+        values.cancel(ValueWriter.Value.COMMIT_FLOOR);
         store(() -> {
             values.cancel(ValueWriter.Value.SETTLED_MEMBERSHIP);
             replica.setDataAside();

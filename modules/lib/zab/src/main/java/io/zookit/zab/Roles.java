@@ -69,6 +69,12 @@ final class Roles implements Transitions {
     /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */
     void voteReceived(long serverId, ElectionNotification vote) {
         outage.voteReceived(serverId, vote);
+        if (serving
+                && vote.state() != PeerState.LOOKING
+                && vote.leader() == role.leader()
+                && vote.peerEpoch() == storage.epochs().current()) {
+            election.adoptOriginOf(serverId);
+        }
         if (serving || vote.state() != PeerState.LEADING || !retries.avoids(serverId, vote.peerEpoch())) {
             role.voteReceived(serverId, vote);
         }

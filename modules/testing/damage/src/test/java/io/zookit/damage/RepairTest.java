@@ -105,6 +105,36 @@ class RepairTest {
         }
     }
 
+    /** That leader was elected with an empty log, and still reports zxid 0. */
+    @ParameterizedTest
+    @ValueSource(strings = {"value.committed", "value.acceptedEpoch"})
+    void memberIsRepairedByTheFirstLeaderOfTheEnsemble(String value) throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, Layout.RECORDS, 3)) {
+            ensemble.start(2, 3);
+            Server member = ensemble.server(1).start();
+            znodes.write(member, 10);
+            member.stop();
+            FileDamage.FLIP_AT_START.apply(member, "mapdb-1/" + value, new byte[0]);
+            znodes.assertComplete(member.start());
+            assertEquals(1, member.setAside().size());
+        }
+    }
+
+    @Test
+    void memberKeepsItsDataIfTheOthersHaveStartedAnotherHistory() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1);
+            damage(member);
+            for (int id = 2; id <= 3; id++) {
+                Files.move(ensemble.server(id).dataDir.resolve("mapdb-1"), directory.resolve("lost" + id));
+            }
+            ensemble.start(2, 3);
+            new Znodes().write(ensemble.server(2), 20);
+            member.start().awaitStatus("has another history");
+            assertEquals(List.of(), member.setAside());
+        }
+    }
+
     @Test
     void statusShowsHowFarTheDamagedDataReaches() throws IOException {
         try (Ensemble ensemble = filled(Layout.FILES, 3)) {

@@ -7,6 +7,7 @@ import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.tck.SimulatedDisk;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -101,8 +102,8 @@ final class DamageInjector {
             return;
         }
         boolean isMembership = file.toString().contains("membership");
-        if (isMembership && membershipDamagedMicros == world.agenda.nowMicros()) {
-            // One of the two copies must survive.
+        if (isMembership && (membershipDamagedMicros == world.agenda.nowMicros() || hasOutdatedCopy(server))) {
+            // One current copy must survive.
             return;
         }
         membershipDamagedMicros = isMembership ? world.agenda.nowMicros() : membershipDamagedMicros;
@@ -115,6 +116,16 @@ final class DamageInjector {
         }
         world.trace(server.id(), "damage " + damage, 0, 0);
         server.replaceDisk(damaged);
+    }
+
+    /** Returns whether a crash has come between the two writes of a membership. */
+    private static boolean hasOutdatedCopy(SimulatedServer server) {
+        List<String> copies = files(server.disk(), "value.membership").stream()
+                .filter(file -> !file.toString().endsWith("Settled"))
+                .map(file -> new String(server.disk().content(file), StandardCharsets.UTF_8))
+                .map(text -> text.substring(text.indexOf('\n') + 1))
+                .toList();
+        return copies.size() < 2 || !copies.get(0).equals(copies.get(1));
     }
 
     private boolean hasDamagedMarker(SimulatedServer server) {

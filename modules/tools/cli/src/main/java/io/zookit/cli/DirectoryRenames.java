@@ -44,7 +44,7 @@ final class DirectoryRenames {
     }
 
     /**
-     * Moves the directories of the storage into a new subdirectory of each data directory.
+     * Moves the directories of all storages into a new subdirectory of each data directory.
      *
      * @throws ToolException if the storage has no directory of its own, or one cannot be moved; nothing is then changed
      */

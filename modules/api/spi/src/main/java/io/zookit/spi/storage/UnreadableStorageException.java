@@ -1,7 +1,6 @@
 package io.zookit.spi.storage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnreadableStorageException extends StorageException {
     private static final long serialVersionUID = 1L;
+    private static final int CAUSES_MAX = 10;
 
     /**
      * @param message the file and the operation; the server adds the remedy
@@ -29,18 +29,21 @@ public final class UnreadableStorageException extends StorageException {
      * example. Java exposes an errno only as translated text, so the result depends on the call that has failed.
      */
     public static boolean isDeviceError(Exception failure) {
-        Exception error = failure instanceof UncheckedIOException unchecked ? unchecked.getCause() : failure;
-        if (isFailedRead(error) || isFailedLookup(error)) {
-            return true;
+        Throwable error = failure;
+        for (int depth = 0; error != null && depth < CAUSES_MAX; depth++, error = error.getCause()) {
+            if (isFailedRead(error) || isFailedLookup(error)) {
+                return true;
+            }
         }
-        // A storage engine passes an errno on in its own exception. These are the texts of EIO in glibc and in musl.
+        // A native storage engine passes an errno on in its own exception. These are the texts of EIO in glibc and in
+        // musl.
         String text = String.valueOf(failure.getMessage());
         return text.contains("Input/output error") || text.contains("I/O error");
     }
 
     /** The read of an open file has no cause of failure other than the device and the file system. */
-    private static boolean isFailedRead(@Nullable Exception error) {
-        if (error == null || error.getClass() != IOException.class) {
+    private static boolean isFailedRead(Throwable error) {
+        if (error.getClass() != IOException.class) {
             return false;
         }
         StackTraceElement[] calls = error.getStackTrace();
@@ -50,7 +53,7 @@ public final class UnreadableStorageException extends StorageException {
     }
 
     /** Opening a file can also fail for lack of descriptors, or on a read-only volume. Reading its attributes cannot. */
-    private static boolean isFailedLookup(@Nullable Exception error) {
+    private static boolean isFailedLookup(Throwable error) {
         if (!(error instanceof FileSystemException failed)
                 || failed.getClass() != FileSystemException.class
                 || failed.getFile() == null) {

@@ -41,7 +41,7 @@ public final class DirectorySite implements StorageSite {
     private final SetAsideDirectories aside;
     private final OriginFile origin;
 
-    /** Null before {@link #watchDirectories}, and while the data is being set aside. */
+    /** Null before {@link #watchDirectories}. */
     private @Nullable StorageFolders folders;
 
     /** When an attempt to set the data aside may be repeated, unless it has succeeded. */
@@ -61,11 +61,22 @@ public final class DirectorySite implements StorageSite {
         folders = new StorageFolders(config);
     }
 
-    /** Throws a {@link StorageException} if one of the storage's directories was replaced, for example by an unmount. */
-    public synchronized void requireSameDirectories() {
-        if (folders != null) {
+    /**
+     * Throws a {@link StorageException} if a directory was replaced, for example by an unmount.
+     *
+     * @param isWaiting whether the member waits for its repair. An operator may then replace the storage's own directories
+     */
+    public synchronized void requireSameDirectories(boolean isWaiting) {
+        if (folders != null && isWaiting) {
+            folders.requireSameRoots();
+        } else if (folders != null) {
             folders.requireSame();
         }
+    }
+
+    /** Returns whether the storage can be opened without creating a directory. */
+    public synchronized boolean hasAllDirectories() {
+        return folders == null || folders.areComplete();
     }
 
     /** Like {@link #requireSameDirectories}, and creates deleted ones again. */
@@ -107,6 +118,9 @@ public final class DirectorySite implements StorageSite {
         try {
             if (clock.monotonicMillis() < retryMillis) {
                 return Optional.of("the files cannot be replaced");
+            }
+            if (!hasAllDirectories()) {
+                return Optional.of("a directory of its storage has disappeared, which requires a restart");
             }
             if (aside.ownPaths().isEmpty()
                     && !StorageOwnership.isStandard(StorageSelection.name(config))
@@ -160,9 +174,11 @@ public final class DirectorySite implements StorageSite {
 
     @Override
     public synchronized List<Path> setAside(Map<String, byte[]> keptValues) {
-        requireSameDirectories();
-        folders = null;
         retryMillis = clock.monotonicMillis() + RETRY_MILLIS;
+        if (folders != null) {
+            folders.requireSame();
+            folders.forgetFolders();
+        }
         try {
             String name =
                     aside.journal().map(RepairJournal::subdirectory).orElseGet(() -> aside.newName(clock.wallMillis()));

@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -18,13 +19,15 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Moves the files of the configured storage into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
+ * Moves the files of the storages into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
  * there, and they stay on their volume, which may be mounted at the data directory.
  */
 public final class SetAsideDirectories {
@@ -91,6 +94,24 @@ public final class SetAsideDirectories {
         return StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(StorageSelection.name(config));
     }
 
+    /** Returns what has to be moved. The source of an earlier conversion would otherwise seem to have the only data. */
+    private Set<Path> paths() throws IOException {
+        StorageOwnership ownership = StorageOwnership.read(config.dataDir(), config.dataLogDir());
+        Set<Path> paths = new TreeSet<>(ownPaths());
+        for (String storage : ownership.storages()) {
+            paths.addAll(ownership.paths(storage));
+        }
+        for (Path directory : directories()) {
+            for (StoredData data : StoredData.in(directory)) {
+                if (ownership.paths(data.storage()).contains(data.folder())
+                        && StorageOwnership.isStandard(data.storage())) {
+                    paths.add(data.folder());
+                }
+            }
+        }
+        return paths;
+    }
+
     /** Returns the journal of an interrupted repair. It is void if nothing has been moved, or everything was moved back. */
     Optional<RepairJournal> journal() throws IOException {
         Optional<RepairJournal> journal = RepairJournal.read(config.dataDir());
@@ -116,7 +137,7 @@ public final class SetAsideDirectories {
 
     /** Returns why the files cannot be moved, as a phrase without paths. */
     Optional<String> obstacle() throws IOException {
-        for (Path path : ownPaths()) {
+        for (Path path : paths()) {
             if (Files.isSymbolicLink(path) || (Files.isDirectory(path) && isMountPoint(path))) {
                 return Optional.of("the storage directory is a symbolic link or a mount point");
             }
@@ -149,7 +170,7 @@ public final class SetAsideDirectories {
      * @param moved receives the old and the new path of each move
      */
     public void moveInto(String name, BiConsumer<Path, Path> moved) throws IOException {
-        for (Path path : ownPaths()) {
+        for (Path path : paths()) {
             Path subdirectory = Files.createDirectories(path.resolveSibling(name));
             Path target = subdirectory.resolve(path.getFileName());
             // If the target exists, the path already belongs to the new storage.

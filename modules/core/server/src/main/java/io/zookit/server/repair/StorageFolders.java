@@ -39,9 +39,12 @@ final class StorageFolders {
         String format = storage.substring(storage.lastIndexOf('+') + 1);
         restores = StorageOwnership.isStandard(format);
         try {
+            for (Path root :
+                    storage.endsWith("memory") ? List.<Path>of() : List.of(config.dataDir(), config.dataLogDir())) {
+                roots.put(root, identity(root));
+            }
             for (Path path :
                     StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(storage)) {
-                roots.put(path.resolveSibling(""), identity(path.resolveSibling("")));
                 if (restores || Files.exists(path.resolve(StorageAdapters.LOCK_FILE))) {
                     for (Path folder : List.of(path, storage.equals(format) ? path : StoredData.folder(path, format))) {
                         folders.put(folder, identity(folder));
@@ -58,9 +61,25 @@ final class StorageFolders {
                 Files.readAttributes(directory, BasicFileAttributes.class).fileKey(), directory);
     }
 
+    /** Stops watching the storage's own directories, which are about to be moved. */
+    void forgetFolders() {
+        folders.clear();
+    }
+
+    /** Returns whether every directory exists, so that opening the storage creates none. */
+    boolean areComplete() {
+        return roots.keySet().stream().allMatch(Files::isDirectory)
+                && folders.keySet().stream().allMatch(Files::isDirectory);
+    }
+
+    /** Like {@link #requireSame()}, only for the data directories. */
+    void requireSameRoots() {
+        roots.forEach(StorageFolders::requireSame);
+    }
+
     /** Throws a {@link StorageException} if another directory has taken the place of one. */
     void requireSame() {
-        roots.forEach(StorageFolders::requireSame);
+        requireSameRoots();
         folders.forEach(StorageFolders::requireSame);
     }
 

@@ -62,7 +62,7 @@ record Blobs(BlobStore store, PluginCalls calls) {
     }
 
     void delete(String name) {
-        calls.run("delete " + name, () -> store.delete(name));
+        calls.write("delete " + name, () -> store.delete(name));
     }
 
     String describe(String name) {

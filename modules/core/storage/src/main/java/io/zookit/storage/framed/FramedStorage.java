@@ -72,12 +72,14 @@ public final class FramedStorage implements Storage {
     public synchronized void openForReading() {
         PluginCalls inData = new PluginCalls(guard, data, onDamagedWrite);
         needsClosing = true;
-        inData.run("open the storage", () -> plugin.open(data, logDirectory));
+        inData.open(() -> plugin.open(data, logDirectory));
         ValueStore values = new ChecksummedValues(plugin, inData);
         Blobs segments = new Blobs(
                 inData.read("get the log", plugin::log), new PluginCalls(guard, logDirectory, onDamagedWrite));
+        // A failed snapshot does not stop the server, so it must not keep the server from starting either.
+        PluginCalls snapshotCalls = new PluginCalls(guard, data, damage -> {});
         FramedSnapshots snapshots = new FramedSnapshots(
-                new Blobs(inData.read("get the snapshots", plugin::snapshots), inData), values, clock, repairs);
+                new Blobs(inData.read("get the snapshots", plugin::snapshots), snapshotCalls), values, clock, repairs);
         // Even if the log turns out to be corrupt, a member needs its epochs, and a salvage needs the intact records.
         LogIndex index = new LogIndex();
         archive = new FramedArchive(segments, index, snapshots, values);

@@ -35,16 +35,20 @@ record PluginCalls(CallGuard guard, Path location, Consumer<CorruptStorageExcept
 
     void write(String attempt, Action action) {
         try {
-            run(attempt, action);
+            run(attempt, false, action);
         } catch (CorruptStorageException damage) {
             onDamagedWrite.accept(damage);
             throw damage;
         }
     }
 
-    /** Runs a call whose damage need not be remembered, because a restart finds it again or does not depend on it. */
-    void run(String attempt, Action action) {
-        var unused = call(attempt, false, () -> {
+    /** Opens the engine, which reads its files but cannot be repeated. */
+    void open(Action action) {
+        run("open the storage", true, action);
+    }
+
+    private void run(String attempt, boolean reads, Action action) {
+        var unused = call(attempt, reads, () -> {
             action.run();
             return true;
         });

@@ -308,6 +308,34 @@ public final class Election {
         }
     }
 
+    /** Takes over the origin of a server with the same history, unless this server knows its own. */
+    public void adoptOriginOf(long serverId) {
+        if (storage.log().origin() == HistoryOrigin.UNKNOWN) {
+            storage.log().origin(peers.originOf(serverId));
+            storage.floor().saveIfDue();
+        }
+    }
+
+    /**
+     * Spreads the origin after a synchronization, because a repair depends on it. A snapshot does not carry it, and the votes
+     * of the first election were sent before there was one.
+     */
+    public void exchangeOrigin(long leader, boolean bySnapshot) {
+        if (members.selfIsShadow()) {
+            return;
+        }
+        if (storage.log().origin() == HistoryOrigin.UNKNOWN && bySnapshot) {
+            members.voters().stream()
+                    .filter(voter -> voter != members.self() && linkMonitor.isLinked(voter))
+                    .forEach(voter -> sendNotification(voter, round, PROBE));
+        } else if (storage.floor().origin() != HistoryOrigin.UNKNOWN
+                && peers.hasCommitted(leader)
+                && peers.originOf(leader) == HistoryOrigin.UNKNOWN
+                && linkMonitor.isLinked(leader)) {
+            sendNotification(leader);
+        }
+    }
+
     public static boolean isProbe(ElectionNotification vote) {
         return textOf(vote).startsWith(PROBE);
     }

@@ -65,7 +65,7 @@ public final class Eligibility {
         this.yields = stored.yields();
         this.abstains = !stored.votes() || isDamaged();
         this.decidesWhenEmpty = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
-        // The setting concerns empty directories, not a member that is being repaired.
+        // EmptyVote.NEVER concerns empty directories, not a member that is being repaired.
         this.mayHelp = decidesWhenEmpty || isDamaged() || stored.unsynced() == Unsynced.YES;
     }
 

@@ -49,10 +49,8 @@ public final class RepairProof {
             return Optional.empty();
         }
         String leader = "server " + vote.leader();
-        List<Long> origins = supporters.stream()
-                .filter(peers::hasCommitted)
-                .map(peers::originOf)
-                .toList();
+        List<Long> origins = (peers.hasCommitted(vote.leader()) ? List.of(vote.leader()) : supporters)
+                .stream().filter(peers::hasCommitted).map(peers::originOf).toList();
         // Members that start empty always know their origin. An unknown one is that of data from Apache ZooKeeper.
         if (origins.stream().anyMatch(theirs -> theirs != origin && theirs != HistoryOrigin.UNKNOWN)) {
             return Optional.of(
@@ -74,6 +72,9 @@ public final class RepairProof {
         boolean leadsThatEpoch = vote.peerEpoch() == epoch && vote.zxid() <= Zxid.of(epoch, 0);
         // A zxid with counter 0 marks the start of an epoch, and is in no log.
         boolean hasEnteredThatEpoch = Zxid.counter(committedZxid) == 0 && vote.peerEpoch() >= epoch;
-        return vote.zxid() >= committedZxid || leadsThatEpoch || hasEnteredThatEpoch;
+        return committedZxid == StoredState.SOME_COMMIT
+                || vote.zxid() >= committedZxid
+                || leadsThatEpoch
+                || hasEnteredThatEpoch;
     }
 }

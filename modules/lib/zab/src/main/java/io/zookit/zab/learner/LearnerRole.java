@@ -15,7 +15,6 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.role.Transitions;
-import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
@@ -352,10 +351,7 @@ public final class LearnerRole extends ActiveRole {
             return;
         }
         link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));
-        if (storage.log().origin() == HistoryOrigin.UNKNOWN) {
-            storage.log().origin(election.peers().originOf(leader()));
-            storage.floor().saveIfDue();
-        }
+        election.adoptOriginOf(leader());
         if (master != null) {
             master.begin(epoch, history.committedZxid(), link.isSupervised() ? fencing : null);
         }
@@ -367,6 +363,7 @@ public final class LearnerRole extends ActiveRole {
             reportUnsupervised();
         }
         transitions.serve(epoch);
+        election.exchangeOrigin(leader(), history.isSnapshot());
         acks.start(handshake.committedAtNewLeader());
         durableChanged();
     }

@@ -18,6 +18,7 @@ final class ReceivedHistory {
     private final LeaderLink link;
     private final PendingMembership pending;
     private boolean begun;
+    private boolean isSnapshot;
     private long committedZxid;
     private long snapshotZxid;
 
@@ -31,6 +32,10 @@ final class ReceivedHistory {
     /** Returns the last zxid to report to the leader, or 0 to force a snapshot. */
     long ownEnd() {
         return storage.wantsSnapshot() ? 0 : storage.log().lastZxid();
+    }
+
+    boolean isSnapshot() {
+        return isSnapshot;
     }
 
     boolean hasBegun() {
@@ -69,6 +74,7 @@ final class ReceivedHistory {
     }
 
     void snap(long zxid) {
+        isSnapshot = true;
         begun = true;
         if (storage.floor().forbids(link.leader(), zxid)) {
             link.abandon("the leader's snapshot of " + Zxid.text(zxid) + " is older than the committed zxid "

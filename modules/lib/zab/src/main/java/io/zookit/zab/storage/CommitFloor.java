@@ -70,15 +70,11 @@ public final class CommitFloor {
         saveIfDue();
     }
 
-    /**
-     * Clears the floor of a history that is about to be discarded. The storage saves the cleared floor first, and then
-     * discards the history.
-     */
+    /** Clears the floor of a history that is about to be removed. The caller clears the saved floor. */
     void reset() {
         zxid = 0;
         savedZxid = 0;
         savedOrigin = HistoryOrigin.UNKNOWN;
-        disk.saveCommitted(savedZxid, savedOrigin);
     }
 
     /**

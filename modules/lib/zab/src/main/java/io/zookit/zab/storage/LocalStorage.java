@@ -91,6 +91,8 @@ public final class LocalStorage {
 
     /** Discards the whole history. The epochs are kept. */
     public void discard() {
+        floor.reset();
+        disk.saveCommitted(0, HistoryOrigin.UNKNOWN);
         clear(disk::discardHistory);
     }
 
@@ -106,6 +108,8 @@ public final class LocalStorage {
 
     /** Replaces damaged data with the state of a server that has lost its data. The accepted epoch is kept. */
     public void setAside() {
+        // The old files keep their commit floor, in case they cannot be moved.
+        floor.reset();
         clear(disk::setDataAside);
         epochs.dataSetAside();
         syncMark.dataSetAside();
@@ -114,7 +118,6 @@ public final class LocalStorage {
     private void clear(Runnable removal) {
         committedZxid = 0;
         wantsSnapshot = false;
-        floor.reset();
         log.discard(removal);
     }
 }

@@ -29,6 +29,9 @@ public record StoredState(
     /** The {@code committedZxid} of data from a server that did not save its commit position. */
     public static final long UNMARKED = -1;
 
+    /** The {@code committedZxid} of damaged data that has lost its record. Any history with a transaction reaches it. */
+    public static final long SOME_COMMIT = 1;
+
     /** Creates a state without any known commit. Its history, unless empty, is assumed to contain client writes. */
     public StoredState(long acceptedEpoch, long currentEpoch, History history, EmptyVote emptyVote, Unsynced unsynced) {
         this(
