@@ -87,7 +87,13 @@ class LearnerRoleTest {
                 .then("from -1 NEWLEADER 2", "from -1 PROPOSAL 2/1", "appended 2/1", "saved 2 2")
                 .effectsOf("from -1 UPTODATE");
         assertEquals(
-                List.of("to -1: ACK 2/0", "commit 1/9", "role FOLLOWING epoch 2 leader 3", "to -1: ACK 2/1"), effects);
+                List.of(
+                        "to -1: ACK 2/0",
+                        "commit 1/9",
+                        "role FOLLOWING epoch 2 leader 3",
+                        "vote to 3: FOLLOWING 3 1/3 round 1 epoch 2",
+                        "to -1: ACK 2/1"),
+                effects);
     }
 
     @Test

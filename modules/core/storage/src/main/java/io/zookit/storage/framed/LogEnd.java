@@ -20,7 +20,9 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
     /** The offset in a segment that must not receive further records. */
     static final long LEFT = -1;
 
-    private static final Runnable NOTHING = () -> {};
+    private LogEnd(long zxid, long offset, boolean isSealed) {
+        this(zxid, offset, isSealed, () -> {});
+    }
 
     /**
      * Finds the end without changing a blob. Removes the newest segment from the map if it has only an incomplete write.
@@ -30,7 +32,7 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
     static LogEnd find(
             Blobs blobs, NavigableMap<Long, LogSegment> segments, @Nullable LeftSegment left, List<String> repairs) {
         if (segments.isEmpty()) {
-            return new LogEnd(0, 0, true, NOTHING);
+            return new LogEnd(0, 0, true);
         }
         LogSegment newest = segments.lastEntry().getValue();
         LogEnd end = scan(blobs, newest, left, true);
@@ -57,7 +59,7 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
 
     private static LogEnd endBefore(
             Blobs blobs, LogSegment empty, Map.@Nullable Entry<Long, LogSegment> previous, @Nullable LeftSegment left) {
-        LogEnd end = previous == null ? new LogEnd(0, 0, true, NOTHING) : scan(blobs, previous.getValue(), left, false);
+        LogEnd end = previous == null ? new LogEnd(0, 0, true) : scan(blobs, previous.getValue(), left, false);
         if (end.zxid != empty.previousZxid()) {
             throw blobs.corrupt(
                     empty.name(),
@@ -72,7 +74,7 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
         if (left == null || !left.segment().equals(segment)) {
             return scan(blobs, segment, mayBeIncomplete);
         }
-        LogEnd marked = new LogEnd(left.lastZxid(), LEFT, true, NOTHING);
+        LogEnd marked = new LogEnd(left.lastZxid(), LEFT, true);
         try {
             LogEnd end = scan(blobs, segment, mayBeIncomplete);
             return end.zxid > marked.zxid ? end : marked;
@@ -97,6 +99,6 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
         if (frames.offset() < blobs.length(segment.name())) {
             throw blobs.corrupt(segment.name(), frames.offset(), "bytes are missing");
         }
-        return new LogEnd(cursor.zxid(), frames.frameOffset(), cursor.batch().limit() == 0, NOTHING);
+        return new LogEnd(cursor.zxid(), frames.frameOffset(), cursor.batch().limit() == 0);
     }
 }
