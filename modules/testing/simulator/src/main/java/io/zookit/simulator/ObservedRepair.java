@@ -11,6 +11,7 @@ import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
+import io.zookit.tck.SteppedThreads;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.membership.Membership;
@@ -170,6 +171,33 @@ final class ObservedRepair {
         world.trace(server.id(), "diverged " + process.replica().role(), 0, 0);
         supporters.clear();
         server.distrustsData();
+    }
+
+    /**
+     * Called when the server keeps its data for lack of proof. If the damage came before it had stored its origin, only an
+     * operator can decide. Any other refusal lasts, and so violates L19.
+     */
+    void refused(String reason) {
+        world.trace.log("server " + server.id() + " keeps its data: " + reason);
+        if (world.healed && reason.startsWith("no record shows")) {
+            world.agenda.in(RESTART_MICROS_MAX, this::resync);
+        }
+    }
+
+    /** Does what {@code zkTool.sh resync} does. */
+    private void resync() {
+        if (process.isDead() || !repair.state().awaitsRepair()) {
+            return;
+        }
+        world.trace(server.id(), "is resynchronized by an operator", 0, 0);
+        server.setsDataAside();
+        server.crash(CrashMode.KEEPS_ALL);
+        SimulatedSite site = server.site(chance, new SteppedThreads());
+        try (DataRepair tool = new DataRepair(site.newStorage(), site, options(world))) {
+            tool.open();
+            var unused = tool.setAside();
+        }
+        server.start();
     }
 
     /** Runs the replica's call that sets the data aside, and sometimes crashes the server before that is durable. */

@@ -278,7 +278,7 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public void repairRefused(String reason) {
-        world.trace.log("server " + server.id() + " keeps its data: " + reason);
+        process.repair().refused(reason);
         shipped.repairRefused(reason);
     }
 
