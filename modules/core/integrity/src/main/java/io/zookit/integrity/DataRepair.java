@@ -302,7 +302,7 @@ public final class DataRepair implements AutoCloseable {
     public void leaderRejected(String reason) {
         if (!reason.equals(obstacle)) {
             LOG.error(
-                    "Conflicting data in the ensemble: {}. Keeping the data in {}. If the leader's data is right, stop this server and"
+                    "Conflicting data in the ensemble: {}. Keeping the data ({}). If the leader's data is right, stop this server and"
                             + " run zkTool.sh resync. Otherwise see \"Corruption\" in the runbook",
                     reason,
                     files.location());
@@ -315,7 +315,7 @@ public final class DataRepair implements AutoCloseable {
         Optional<String> found = findObstacle();
         if (found.isPresent() && !found.get().equals(obstacle)) {
             LOG.error(
-                    "Cannot repair the data in {}: {}. Waiting; see \"Corruption\" in the runbook",
+                    "Cannot repair the data ({}): {}. Waiting; see \"Corruption\" in the runbook",
                     files.location(),
                     found.get());
         }

@@ -188,7 +188,9 @@ public final class Plugins {
     private static Plugins load(Config config, PluginSource source, Surroundings surroundings, Set<PluginKind> kinds) {
         PluginAssembler assembly = new PluginAssembler(config, surroundings, kinds);
         Plugins plugins = assembly.assemble(source);
-        for (Problem problem : assembly.problems()) {
+        // The load that has produced this source has logged the same lines.
+        boolean isRepeated = source instanceof LoadedPlugins;
+        for (Problem problem : isRepeated ? List.<Problem>of() : assembly.problems()) {
             switch (problem.severity()) {
                 case ERROR -> {}
                 case WARNING -> LOG.warn("{}", problem.message());
@@ -200,7 +202,7 @@ public final class Plugins {
             throw assembly.refusal(errors);
         }
         for (InstalledPlugin plugin : plugins.installed) {
-            if (plugin.chosen()) {
+            if (plugin.chosen() && !isRepeated) {
                 LOG.info(
                         "Using plugin {} {}: {} in {}",
                         plugin.kind().word(),

@@ -77,7 +77,8 @@ final class DataDirectories {
         }
         if (!Files.isWritable(directory)) {
             throw new DataDirectoryException(directory.toAbsolutePath()
-                    + " is not writable by this user. Change its owner or mode, or set dataDir.");
+                    + " is not writable by this user. Change its owner or mode, or set "
+                    + (directory.equals(config.dataDir()) ? "dataDir." : "dataLogDir."));
         }
         if (!config.dataDirAutocreate()
                 && keepsFiles(config)

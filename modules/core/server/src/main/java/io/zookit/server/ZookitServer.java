@@ -190,6 +190,7 @@ public final class ZookitServer implements AutoCloseable {
                 () -> pipeline(inEffect, identity, plugins, repair, transport, surroundings, workers));
         if (!repair.state().awaitsRepair()) {
             DataDirectories.claim(config, storage);
+            site.deleteJournal();
         }
         site.watchDirectories();
         role = pipeline::role;

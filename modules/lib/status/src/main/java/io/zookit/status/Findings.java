@@ -52,8 +52,9 @@ final class Findings {
         return "has " + integrity + " data"
                 + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
                 + " and serves no clients. Its repair is waiting because " + report.text(Field.REPAIR_OBSTACLE)
+                + ". See \"Corruption\" in the runbook"
                 + (integrity.equals("damaged")
-                        ? ". If its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored"
+                        ? ". Only if its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored"
                         : "");
     }
 

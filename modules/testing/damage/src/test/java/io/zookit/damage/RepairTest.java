@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -251,6 +252,19 @@ class RepairTest {
             ensemble.start(2, 3);
             znodes.assertComplete(member);
             assertEquals(1, member.setAside().size());
+        }
+    }
+
+    @Test
+    void movingTheFilesBackUndoesAnInterruptedRepair() throws IOException {
+        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+            Server member = ensemble.server(1);
+            new DirectorySite(member.config(), ServerClock.system(), member::storage)
+                    .setAside(Map.of(StoredValues.UNSYNCED, new byte[1]));
+            Files.move(member.setAside().get(0).resolve("mapdb-1"), member.dataDir.resolve("mapdb-1"));
+
+            member.start().awaitStatus("integrity=ok");
+            assertFalse(Files.exists(member.dataDir.resolve("repair-journal")));
         }
     }
 

@@ -164,7 +164,7 @@ record DataLocation(String text, Config config) {
             return new SetAsideDirectories(config)
                     .interruptedRepair()
                     .map(name -> "a repair was interrupted, and has moved files to the subdirectory " + name
-                            + " of the data directories. The next startup completes it. To use the old data instead, move those"
+                            + " of the data directories. The server continues it when it starts. To use the old data instead, move those"
                             + " files back, in place of any new ones");
         } catch (IOException e) {
             throw new ToolException(text + " cannot be read: " + e);

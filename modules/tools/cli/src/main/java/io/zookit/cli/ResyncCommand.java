@@ -52,7 +52,8 @@ final class ResyncCommand extends EnsembleCommand {
             repair.open();
             requireGoodCopy();
             site.obstacle().ifPresent(obstacle -> {
-                throw refusal("Cannot set the data aside: " + obstacle + ". Nothing was changed.");
+                throw refusal("Cannot set the data aside: " + obstacle
+                        + ". Nothing was changed; see \"Corruption\" in the runbook.");
             });
             repair.setAside().forEach(folder -> out().println("The old data is kept in " + folder + "."));
         } finally {

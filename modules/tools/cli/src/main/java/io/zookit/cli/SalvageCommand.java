@@ -82,6 +82,9 @@ final class SalvageCommand extends RebuildCommand {
         out().println("The copy has " + data.state().tree().nodeCount() + " znodes, up to zxid "
                 + Zxid.text(data.state().zxid()) + ".");
         data.warnings().forEach(warning -> out().println("Warning: " + warning + "."));
+        if (!data.isConsistent()) {
+            out().println("The files will be replaced with one snapshot, and kept in data.until-TIME.");
+        }
         if (isMember) {
             out().println(
                             "The member will vote as if it had never received later writes. If the ensemble should still have"

@@ -56,6 +56,18 @@ public final class DirectorySite implements StorageSite {
         this.origin = new OriginFile(config.dataDir());
     }
 
+    /** Deletes a journal that is void, because an earlier release would complete its repair. Call this while the data is in use. */
+    public void deleteJournal() {
+        try {
+            RepairJournal.delete(config.dataDir());
+        } catch (IOException failure) {
+            LOG.warn(
+                    "Cannot delete the outdated file {}: {}. Delete it manually",
+                    RepairJournal.FILE,
+                    failure.toString());
+        }
+    }
+
     /** Records which directories the storage has opened. */
     public synchronized void watchDirectories() {
         folders = new StorageFolders(config);

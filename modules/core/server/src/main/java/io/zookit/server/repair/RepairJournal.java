@@ -53,7 +53,8 @@ record RepairJournal(String subdirectory, Map<String, byte[]> values) {
     }
 
     static void delete(Path dataDir) throws IOException {
-        Files.deleteIfExists(dataDir.resolve(FILE));
-        Directories.force(dataDir);
+        if (Files.deleteIfExists(dataDir.resolve(FILE))) {
+            Directories.force(dataDir);
+        }
     }
 }
