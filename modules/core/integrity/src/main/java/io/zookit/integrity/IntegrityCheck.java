@@ -54,10 +54,13 @@ public final class IntegrityCheck {
         if (options.isMember() && values.hasDiverged()) {
             found.add(lostState("the data has diverged from that of a quorum"));
         }
-        if (options.forceSync()) {
-            endsBefore(values.durableZxid()).ifPresent(found::add);
-        }
+        endOfLog(values).ifPresent(found::add);
         return found;
+    }
+
+    /** The part of {@link #values} that compares the end of the history with what was durable. */
+    public Optional<Damage> endOfLog(StoredValues values) {
+        return options.forceSync() ? endsBefore(values.durableZxid()) : Optional.empty();
     }
 
     private Cost costOfValue(String name, StoredValues values) {

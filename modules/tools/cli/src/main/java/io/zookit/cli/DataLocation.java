@@ -3,6 +3,7 @@ package io.zookit.cli;
 import io.zookit.config.Config;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.IntegrityCheck;
+import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.repair.IntegritySettings;
@@ -128,14 +129,16 @@ record DataLocation(String text, Config config) {
         return requireData(openAny(new UnchangedStorage(load(main))));
     }
 
-    /** Like {@link #read}, but fails if the data lacks something that was durable, as the startup would. */
+    /** Like {@link #read}, but fails if the log lacks a write that was durable, as the startup would. */
     Opened readComplete(Main main) {
         Opened opened = read(main);
         try {
-            for (Damage damage : new IntegrityCheck(opened.storage(), IntegritySettings.of(config)).values()) {
-                if (damage.cost() == Damage.Cost.STATE) {
-                    throw new CorruptStorageException(damage.text() + ". Nothing was changed; see zkTool.sh verify");
-                }
+            Storage storage = opened.storage();
+            Optional<Damage> shortened = new IntegrityCheck(storage, IntegritySettings.of(config))
+                    .endOfLog(new StoredValues(storage.values(), storage.location()));
+            if (shortened.isPresent()) {
+                throw new CorruptStorageException(
+                        shortened.get().text() + ". Nothing was changed; see zkTool.sh verify");
             }
             return opened;
         } catch (RuntimeException failure) {

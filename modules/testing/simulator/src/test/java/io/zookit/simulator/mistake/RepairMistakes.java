@@ -10,11 +10,7 @@ public final class RepairMistakes {
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
             entry(
                     Mutant.LOG_NOT_COMPARED_WITH_THE_DURABLE_POSITION,
-                    List.of(new Edit(
-                            "integrity",
-                            "IntegrityCheck",
-                            "endsBefore(values.durableZxid()).ifPresent(found::add);",
-                            ""))),
+                    List.of(new Edit("integrity", "IntegrityCheck", "endOfLog(values).ifPresent(found::add);", ""))),
             entry(
                     Mutant.DAMAGED_MEMBER_VOTES,
                     List.of(new Edit("zab", "Looking", "Membership.NO_SERVER, 0, Math.max(1,", "id, 0, Math.max(1,"))),

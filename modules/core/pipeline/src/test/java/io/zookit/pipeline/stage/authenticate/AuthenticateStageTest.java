@@ -55,6 +55,7 @@ class AuthenticateStageTest {
             new MemoryAccount(new MemoryLimits(MemoryBudget.of(64 << 20), 1 << 20, 4_096, 1 << 20, true));
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
+    private final CountDownLatch slowHangs = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private final BlockingQueue<String> interrupted = new LinkedBlockingQueue<>();
     private final CountDownLatch allHang = new CountDownLatch(AuthExecutor.THREADS_MAX);
@@ -146,6 +147,7 @@ class AuthenticateStageTest {
     }
 
     private AuthStep hangUntilInterrupted(byte[] credentials) {
+        slowHangs.countDown();
         try {
             released.await();
         } catch (InterruptedException late) {
@@ -180,6 +182,7 @@ class AuthenticateStageTest {
     void aTimeoutClosesTheConnectionAndInterruptsTheThread() throws InterruptedException {
         SilentConnection transport = new SilentConnection();
         send(new ClientConnection(1, transport, replies, List.of(), 0), "slow", "x");
+        assertTrue(slowHangs.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
         stage.denyTimedOut(TIMEOUT_MILLIS - 1, replies);
         assertFalse(transport.isClosed());
         assertEquals(TIMEOUT_MILLIS, stage.nextDeadlineMillis());
