@@ -153,7 +153,7 @@ class RepairTest {
     @ValueSource(booleans = {true, false})
     void oneOfTwoVotersIsRepairedBecauseTheOtherHasEveryCommit(boolean autocreate) throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 2)) {
-            damage(ensemble.server(1).set("db.autocreate", autocreate));
+            damage(ensemble.server(1).set("db.autocreate", autocreate).set("preAllocSize", null));
             ensemble.start(1, 2);
             znodes.assertComplete(ensemble.server(1));
         }

@@ -218,16 +218,18 @@ class RestoreSweepTest {
             members.forEach(znodes::assertComplete);
             return;
         }
-        for (Server server : restored) {
-            if (server.command("memb").contains("integrity=damaged")) {
-                if (target == Target.ONE_BESIDE_EMPTY && procedure.othersStartFirst()) {
-                    server.awaitStatus("was elected without data");
-                }
-                assertTrue(ToolRun.of("status", server.address()).output().contains(COMMAND));
-                assertEquals(List.of(), server.setAside());
-                accept(server).start();
+        List<Server> waiting = restored.stream()
+                .filter(server -> server.command("memb").contains("integrity=damaged"))
+                .toList();
+        for (Server server : waiting) {
+            if (target == Target.ONE_BESIDE_EMPTY && procedure.othersStartFirst()) {
+                server.awaitStatus("was elected without data");
             }
+            assertTrue(ToolRun.of("status", server.address()).output().contains(COMMAND));
+            assertEquals(List.of(), server.setAside());
         }
+        waiting.forEach(RestoreSweepTest::accept);
+        waiting.forEach(Server::start);
         // If two restored members elect a leader first, the intact one keeps its newer data and waits for a decision.
         for (Server server : target == Target.TWO_BESIDE_INTACT ? restored : members) {
             Server.await("the data on " + server.address(), () -> server.servesZnodes(expected));

@@ -151,7 +151,7 @@ public final class DirectorySite implements StorageSite {
     private Optional<String> lackOfSpace() throws IOException {
         FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
         long copy = copyBytes();
-        long logFile = config.number("preAllocSize") << 10;
+        long logFile = IntegritySettings.logFileBytes(config);
         // A storage preallocates a log file only if twice its size is free.
         long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFile ? 0 : logFile;
         return FreeSpace.isSameVolume(config.dataDir(), config.dataLogDir())

@@ -6,7 +6,9 @@ import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
+import io.zookit.spi.Setting;
 import io.zookit.storage.StorageSelection;
+import java.util.Optional;
 
 /** Reads the {@link IntegrityOptions} and the required free space from a configuration. */
 public final class IntegritySettings {
@@ -33,12 +35,26 @@ public final class IntegritySettings {
 
     /** @param repairable whether the server is an ensemble member whose consensus can repair it */
     public static IntegrityOptions of(Config config, boolean repairable) {
-        String storage = StorageSelection.name(config);
-        boolean forceSync = config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + ".forceSync")
-                .or(() -> config.entry("forceSync"))
-                .flatMap(entry -> ValueText.flag(config.meaning(entry)))
-                .orElse(true);
+        boolean forceSync =
+                ofStorage(config, "forceSync").flatMap(ValueText::flag).orElse(true);
         return new IntegrityOptions(repairable ? members(config) : 0, forceSync, config.flag("repair.auto"));
+    }
+
+    /** Returns the size to which the standard storages preallocate a log file. */
+    static long logFileBytes(Config config) {
+        String standard =
+                String.valueOf(Setting.standard("preAllocSize", "preAllocSize").defaultValue());
+        return ValueText.number(ofStorage(config, "preAllocSize").orElse(standard))
+                        .orElse(0)
+                << 10;
+    }
+
+    /** Returns a key that the storage plugin's own setting of that name overrides. */
+    private static Optional<String> ofStorage(Config config, String key) {
+        String storage = StorageSelection.name(config);
+        return config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + "." + key)
+                .or(() -> config.entry(key))
+                .map(config::meaning);
     }
 
     /** Other observers do not count, because they cannot lead. An embedded server may not know its id yet. */
