@@ -92,6 +92,7 @@ class RepairTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void restoredFileEndsTheWait() throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The blob {@code left.FIRST.PREVIOUS.LAST}, which marks the newest segment as possibly damaged, but covered by a snapshot. It
- * tells the next startup where the log ends. There is at most one, and only its name counts.
+ * records where the log ends. There is at most one, and only its name is read.
  */
 record LeftSegment(LogSegment segment, long lastZxid) {
     private static final String PREFIX = "left.";
