@@ -30,7 +30,6 @@
         <module>modules/lib/snapshot</module>
         <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
-        <module>modules/lib/history</module>
         <module>modules/lib/tls</module>
         <module>modules/lib/sasl</module>
         <module>modules/lib/http</module>
@@ -47,6 +46,12 @@
         <module>modules/core/integrity</module>
         <module>modules/core/persistence</module>
         <module>modules/core/monitoring</module>
+        <module>modules/core/member</module>
+        <module>modules/core/operator</module>
+        <module>modules/core/node</module>
+        <module>modules/additions/session-moves</module>
+        <module>modules/additions/diagnostics</module>
+        <module>modules/additions/history</module>
         <module>modules/clients/client</module>
         <module>modules/clients/recipes</module>
         <module>modules/tools/cli</module>
@@ -426,6 +431,31 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-pipeline</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-member</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-operator</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-node</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-session-moves</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-diagnostics</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -17,15 +17,27 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-pipeline</artifactId>
+            <artifactId>zookit-node</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-status</artifactId>
         </dependency>
+        <!-- The additions. An application may exclude any of them. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-session-moves</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-diagnostics</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-history</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -41,7 +41,17 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-pipeline</artifactId>
+            <artifactId>zookit-node</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-session-moves</artifactId>
+            <scope>runtime</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-diagnostics</artifactId>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -1,9 +1,4 @@
-/**
- * Server statistics and operator interfaces: four-letter commands, admin commands, metrics, the audit log and load
- * statistics.
- */
-// The targets of the qualified exports are compiled after this module, so the compiler cannot find them yet.
-@SuppressWarnings("module")
+/** Server statistics and operator interfaces: four-letter commands, admin commands, metrics and the audit log. */
 module io.zookit.monitoring {
     requires transitive io.zookit.operation;
     requires transitive io.zookit.status;
@@ -11,17 +6,10 @@ module io.zookit.monitoring {
     requires org.slf4j;
     requires static org.jspecify;
 
+    // Internal, for the pipeline and the modules that attach to it.
     exports io.zookit.monitoring;
-    exports io.zookit.monitoring.admin to
-            io.zookit.pipeline;
-    exports io.zookit.monitoring.audit to
-            io.zookit.pipeline,
-            io.zookit.server,
-            io.zookit.simulator;
-    exports io.zookit.monitoring.metrics to
-            io.zookit.pipeline;
-    exports io.zookit.monitoring.usage to
-            io.zookit.pipeline;
-    exports io.zookit.monitoring.words to
-            io.zookit.pipeline;
+    exports io.zookit.monitoring.admin;
+    exports io.zookit.monitoring.audit;
+    exports io.zookit.monitoring.metrics;
+    exports io.zookit.monitoring.words;
 }

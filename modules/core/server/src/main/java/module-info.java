@@ -3,10 +3,9 @@
 module io.zookit.server {
     requires transitive io.zookit.config;
     requires transitive io.zookit.kernel;
-    requires io.zookit.history;
     requires io.zookit.integrity;
     requires transitive io.zookit.model;
-    requires io.zookit.pipeline;
+    requires io.zookit.node;
     requires io.zookit.session;
     requires io.zookit.spi;
     requires io.zookit.status;

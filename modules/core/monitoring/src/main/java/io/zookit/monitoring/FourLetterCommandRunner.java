@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Iterator;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the state thread and sends one chunk of a response per cycle, so that a long response does not delay other
  * clients. Only process and host information is collected on a separate thread. A response continues for as long as the
  * client keeps reading it.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class FourLetterCommandRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FourLetterCommandRunner.class);
@@ -62,7 +59,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     private final ThreadPoolExecutor factsExecutor;
     private final Queue<QueuedCommand> readyCommands = new ConcurrentLinkedQueue<>();
     private final ArrayDeque<Response> unfinished = new ArrayDeque<>();
-    private @Nullable ServerFacts facts;
+    private final ServerFacts facts;
     private boolean paused;
 
     /**
@@ -72,11 +69,13 @@ public final class FourLetterCommandRunner implements AutoCloseable {
      * @param announce schedules another cycle of the state thread
      */
     public FourLetterCommandRunner(
+            ServerFacts facts,
             Machine machine,
             Consumer<Consumer<@Nullable EnsembleFacts>> ensemble,
             Runnable announce,
             ServerClock clock,
             ThreadFactory threads) {
+        this.facts = facts;
         this.machine = machine;
         this.ensemble = ensemble;
         this.announce = announce;
@@ -123,11 +122,6 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         }
     }
 
-    /** Sets the server that the commands report on. Called once, before the first connection is accepted. */
-    public void setFacts(ServerFacts server) {
-        facts = server;
-    }
-
     /** Starts a command, which is the first and only request on its connection. */
     public void submit(CommandClient connection, FourLetterCommand command) {
         if (!command.needsMachineFacts()) {
@@ -170,10 +164,9 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     }
 
     private void begin(CommandClient connection, FourLetterCommand command, MachineFacts found) {
-        ServerFacts serverFacts = Objects.requireNonNull(facts, "facts");
-        boolean serves = serverFacts.serves() || serverFacts.readsOnly();
-        Stream<String> text =
-                serves || !command.needsLeader() ? command.answer(serverFacts, found) : Stream.of(NOT_SERVING);
+
+        boolean serves = facts.serves() || facts.readsOnly();
+        Stream<String> text = serves || !command.needsLeader() ? command.answer(facts, found) : Stream.of(NOT_SERVING);
         Response answer = new Response(connection, text.iterator(), clock.monotonicMillis());
         answer.send();
         if (!answer.pieces.hasNext() && answer.unreadBytes <= SHORT_BYTES_MAX) {

@@ -1,7 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.monitoring.Inspection;
-import io.zookit.pipeline.Pipeline;
+import io.zookit.node.Node;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.status.Fields;
@@ -27,16 +27,16 @@ final class EnsembleStatusCommand {
     private static final int PROBE_MILLIS = 2_000;
     private static final long REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Pipeline pipeline;
+    private final Node node;
     private final Inspection inspection;
     private final ThreadFactory threads;
     private @Nullable StatusCollector collector;
     private @Nullable CommandAnswer last;
     private long lastNanos;
 
-    EnsembleStatusCommand(Pipeline pipeline, ThreadFactory threads) {
-        this.pipeline = pipeline;
-        this.inspection = pipeline.inspection();
+    EnsembleStatusCommand(Node node, ThreadFactory threads) {
+        this.node = node;
+        this.inspection = node.operators().inspection;
         this.threads = threads;
     }
 
@@ -78,7 +78,9 @@ final class EnsembleStatusCommand {
 
         @Override
         public Optional<MemberStatus> relayed(long serverId) {
-            return pipeline.query(serverId, StatusQuery.PUBLIC)
+            return node.operators()
+                    .queries
+                    .submit(serverId, StatusQuery.PUBLIC)
                     .thenApply(json -> StatusQuery.status(Fields.parse(json)))
                     .completeOnTimeout(Optional.empty(), PROBE_MILLIS, TimeUnit.MILLISECONDS)
                     .join();

@@ -4,8 +4,8 @@ import io.zookit.config.Config;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
+import io.zookit.node.Node;
 import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.thread.Workers;
 import io.zookit.server.repair.DirectorySite;
 import io.zookit.spi.ServerClock;
@@ -46,7 +46,7 @@ final class IntegrityJob implements JobRunner.Job {
     private static final int DOUBLINGS_MAX = 10;
 
     private final DataRepair repair;
-    private final Pipeline pipeline;
+    private final Node node;
     private final ServerClock clock;
     private final Scrubber scrubber;
     private final DirectorySite site;
@@ -68,17 +68,17 @@ final class IntegrityJob implements JobRunner.Job {
             Config config,
             DataRepair repair,
             DirectorySite site,
-            Pipeline pipeline,
+            Node node,
             ServerClock clock,
             Consumer<StorageException> onDirectoryReplaced,
             Runnable onDamageGone) {
         this.onDirectoryReplaced = onDirectoryReplaced;
         this.onDamageGone = onDamageGone;
         this.repair = repair;
-        this.pipeline = pipeline;
+        this.node = node;
         this.clock = clock;
         this.site = site;
-        this.scrubber = new Scrubber(repair, pipeline::rewriteSnapshot, this::checkAborted);
+        this.scrubber = new Scrubber(repair, node.operators().administration::rewriteSnapshot, this::checkAborted);
         this.intervalMillis = TimeUnit.SECONDS.toMillis(config.number(INTERVAL_KEY));
         this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
         this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
@@ -118,7 +118,7 @@ final class IntegrityJob implements JobRunner.Job {
 
     private void saveIfDue() {
         if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
-            repair.savePosition(pipeline.isStandalone());
+            repair.savePosition(node.isStandalone());
             nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
         }
     }
@@ -194,7 +194,7 @@ final class IntegrityJob implements JobRunner.Job {
 
     /** A member without a leader takes no snapshots, and its synchronization may replace the files. */
     private void checkAborted() {
-        if (stopped || pipeline.role() == Role.LOOKING) {
+        if (stopped || node.role() == Role.LOOKING) {
             throw new CancellationException("the server is not serving");
         }
     }

@@ -2,7 +2,8 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.ClosingStack;
-import io.zookit.pipeline.query.MemberJob;
+import io.zookit.operator.HistoryJobs;
+import io.zookit.operator.MemberJob;
 import io.zookit.server.local.SocketListener;
 import io.zookit.server.local.StorageSocket;
 import io.zookit.spi.metrics.ServerBusyException;
@@ -38,7 +39,7 @@ final class LocalToolJobs implements MemberJob {
         }
     }
 
-    void enable(ServerHistory history, MemberJob purge, Storage storage) {
+    void enable(HistoryJobs history, MemberJob purge, Storage storage) {
         jobs = Map.of(
                 MemberQuery.Kind.HISTORY,
                 (query, output) -> history.runLocally(query, output, storage.log()::lastZxid),

@@ -4,9 +4,11 @@ import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.RateLine;
 import io.zookit.kernel.ServerMemory;
+import io.zookit.member.state.EnsembleOptions;
+import io.zookit.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Machine;
-import io.zookit.monitoring.ServerDescription;
+import io.zookit.node.NodeOptions;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
@@ -17,10 +19,8 @@ import io.zookit.pipeline.limits.RateRules;
 import io.zookit.pipeline.limits.SizeLimits;
 import io.zookit.pipeline.limits.Staleness;
 import io.zookit.pipeline.memory.HeapSettings;
-import io.zookit.pipeline.setup.EnsembleOptions;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
-import io.zookit.pipeline.setup.SessionScope;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.storage.StorageSelection;
@@ -42,6 +42,11 @@ final class PipelineSettings {
     private static final int READ_ONLY_AFTER_MILLIS_MIN = 2_000;
 
     private PipelineSettings() {}
+
+    static NodeOptions ofNode(Config config, Machine machine) {
+        return new NodeOptions(
+                of(config, machine), () -> ensemble(config), config.reconfigEnabled(), TrustedGateways.of(config));
+    }
 
     /** @param machine the process and host information that four-letter commands report */
     static PipelineOptions of(Config config, Machine machine) {
@@ -66,12 +71,9 @@ final class PipelineSettings {
                 config.skipAcl() && !config.flag("shadow.enabled"),
                 config.extendedTypesEnabled(),
                 config.digestEnabled(),
-                config.reconfigEnabled(),
                 sweep(config),
-                ensemble(config),
                 limits,
-                words(config),
-                new ServerDescription(ServerVersion.text(), machine));
+                machine);
     }
 
     private static long requestBytesMax(Config config, MemoryBudget budget) {
@@ -167,8 +169,7 @@ final class PipelineSettings {
                         rates(config, RateLine.USERS),
                         config.flag("limits.enforceRates")),
                 sizes(config),
-                config.flag("limits.refuseWithOperationTimeout") ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.API_ERROR,
-                TrustedGateways.of(config));
+                config.flag("limits.refuseWithOperationTimeout") ? ErrorCode.OPERATION_TIMEOUT : ErrorCode.API_ERROR);
     }
 
     private static SizeLimits sizes(Config config) {

@@ -1,6 +1,6 @@
 package io.zookit.server;
 
-import io.zookit.pipeline.setup.ConfigReloader;
+import io.zookit.operator.ConfigReloader;
 import io.zookit.server.local.SocketListener;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.ReloadReportCodec;

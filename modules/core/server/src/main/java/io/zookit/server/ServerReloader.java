@@ -3,12 +3,12 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
 import io.zookit.kernel.Plugins;
+import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.Machine;
-import io.zookit.pipeline.Pipeline;
-import io.zookit.pipeline.memory.LowerDataLimit;
-import io.zookit.pipeline.setup.ConfigReloader;
-import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.node.Node;
+import io.zookit.node.NodeOptions;
+import io.zookit.operator.ConfigReloader;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.metrics.ServerBusyException;
 import java.util.ArrayList;
@@ -32,14 +32,14 @@ final class ServerReloader implements ConfigReloader {
 
     private final AtomicReference<Config> running;
     private final Plugins plugins;
-    private final Pipeline pipeline;
+    private final Node node;
     private final Machine machine;
 
     /** @param running the configuration in effect, which only this class replaces */
-    ServerReloader(AtomicReference<Config> running, Plugins plugins, Pipeline pipeline, Machine machine) {
+    ServerReloader(AtomicReference<Config> running, Plugins plugins, Node node, Machine machine) {
         this.running = running;
         this.plugins = plugins;
-        this.pipeline = pipeline;
+        this.node = node;
         this.machine = machine;
     }
 
@@ -94,10 +94,10 @@ final class ServerReloader implements ConfigReloader {
         Optional<LowerDataLimit> lower;
         try {
             Runnable replacePlugins = plugins.prepareReload(after);
-            PipelineOptions options = PipelineSettings.of(after, machine);
-            lower = pipeline.lowerDataLimit(options);
+            NodeOptions options = PipelineSettings.ofNode(after, machine);
+            lower = node.lowerDataLimit(options);
             if (!dryRun && !applied.isEmpty()) {
-                pipeline.reload(
+                node.reload(
                         options,
                         () -> {
                             replacePlugins.run();

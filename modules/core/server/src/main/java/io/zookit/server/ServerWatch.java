@@ -2,8 +2,9 @@ package io.zookit.server;
 
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.Inspection;
+import io.zookit.node.Node;
+import io.zookit.operator.HistoryJobs;
 import io.zookit.persistence.RecoveryProgress;
-import io.zookit.pipeline.Pipeline;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Health;
@@ -33,8 +34,8 @@ final class ServerWatch implements WatchedServer {
     private volatile @Nullable Inspection inspection;
     private volatile @Nullable EnsembleStatusCommand ensembleStatus;
     private volatile @Nullable StateAccess state;
-    private volatile @Nullable HistoryAccess history;
-    private volatile @Nullable InProcessTransport door;
+    private volatile HistoryJobs history = HistoryJobs.OMITTED;
+    private volatile @Nullable InProcessTransport inProcess;
     private volatile @Nullable LongSupplier changeCount;
     private volatile List<PluginPages> pages = List.of();
     private volatile Supplier<DataState> dataState = () -> DataState.OK;
@@ -52,12 +53,12 @@ final class ServerWatch implements WatchedServer {
     }
 
     /** Records that the server accepts clients. From now on, queries are delegated to the pipeline. */
-    void serves(Pipeline pipeline, InProcessTransport clients, ThreadFactory probeThreads) {
-        ensembleStatus = new EnsembleStatusCommand(pipeline, probeThreads);
-        state = pipeline.state();
-        door = clients;
-        inspection = pipeline.inspection();
-        changeCount = pipeline::changeCount;
+    void serves(Node node, InProcessTransport clients, ThreadFactory probeThreads) {
+        ensembleStatus = new EnsembleStatusCommand(node, probeThreads);
+        state = node.operators().administration;
+        inProcess = clients;
+        inspection = node.operators().inspection;
+        changeCount = node::changeCount;
     }
 
     /**
@@ -142,13 +143,13 @@ final class ServerWatch implements WatchedServer {
     }
 
     /** Sets the history of the opened storage. */
-    void setHistory(HistoryAccess access) {
-        history = access;
+    void setHistory(HistoryJobs jobs) {
+        history = jobs;
     }
 
     @Override
     public Optional<HistoryAccess> history() {
-        return state().isPresent() ? Optional.ofNullable(history) : Optional.empty();
+        return state().isPresent() ? history.access() : Optional.empty();
     }
 
     @Override
@@ -158,7 +159,7 @@ final class ServerWatch implements WatchedServer {
 
     @Override
     public Connection connect(PeerFacts peer, ByteReceiver answers) {
-        InProcessTransport clients = door;
+        InProcessTransport clients = inProcess;
         if (clients == null || end != null) {
             throw new ServerBusyException(readiness().reason());
         }

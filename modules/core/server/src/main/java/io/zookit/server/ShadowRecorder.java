@@ -1,8 +1,8 @@
 package io.zookit.server;
 
+import io.zookit.node.Node;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.thread.Workers;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.ServerClock;
@@ -19,16 +19,16 @@ final class ShadowRecorder implements JobRunner.Job {
     private static final long INTERVAL_MILLIS = 1_000;
 
     private final Path dataDirectory;
-    private final Pipeline pipeline;
+    private final Node node;
     private final ServerClock clock;
     private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean stopped;
     private long recordedMatches;
     private boolean failing;
 
-    ShadowRecorder(Path dataDirectory, Pipeline pipeline, ServerClock clock) {
+    ShadowRecorder(Path dataDirectory, Node node, ServerClock clock) {
         this.dataDirectory = dataDirectory;
-        this.pipeline = pipeline;
+        this.node = node;
         this.clock = clock;
     }
 
@@ -51,7 +51,7 @@ final class ShadowRecorder implements JobRunner.Job {
     public long work() {
         boolean last = stopped;
         try {
-            DigestComparison.Totals totals = pipeline.digestTotals().orElse(null);
+            DigestComparison.Totals totals = node.digestTotals().orElse(null);
             if (totals != null) {
                 ShadowRecord.read(dataDirectory)
                         .plus(

@@ -7,6 +7,7 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
+import io.zookit.node.Additions;
 import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
@@ -44,7 +45,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
             List<Problem> errors = new ArrayList<>();
             joinProblems.addAll(plugins.consensus().joinProblems());
             attempt(errors, () -> RequiredSchemes.check(config, plugins.authSchemes()));
-            attempt(errors, () -> TrustedGateways.check(config, plugins.authSchemes()));
+            attempt(errors, () -> TrustedGateways.check(config, plugins.authSchemes(), Additions.find()));
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
                 attempt(errors, () -> validateData(config, plugins));

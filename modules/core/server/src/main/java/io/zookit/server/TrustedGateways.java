@@ -4,7 +4,8 @@ import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.kernel.StartException;
 import io.zookit.model.Id;
-import io.zookit.pipeline.limits.GatewayTrust;
+import io.zookit.node.Additions;
+import io.zookit.node.GatewayTrust;
 import io.zookit.spi.auth.AuthScheme;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +32,18 @@ final class TrustedGateways {
      *
      * @throws StartException if an entry could never match
      */
-    static void check(Config config, List<AuthScheme> chosen) {
+    static void check(Config config, List<AuthScheme> chosen, Additions additions) {
         List<String> errors = new ArrayList<>();
         for (ConfigEntry entry : entries(config)) {
             Id id = id(entry);
             Optional<AuthScheme> scheme = chosen.stream()
                     .filter(each -> each.scheme().equals(id.scheme()))
                     .findFirst();
-            if (!SCHEMES.contains(id.scheme())
+            if (additions.sessionMoves().isEmpty()) {
+                errors.add(
+                        entry.shown()
+                                + ": this key needs the module session-moves, which this distribution omits. Remove the key, or the line -session-moves from the plugin list.");
+            } else if (!SCHEMES.contains(id.scheme())
                     || (scheme.isPresent() && !scheme.get().valid(id.id()))) {
                 errors.add(entry.shown()
                         + ": expected one gateway, such as ip:10.0.0.5, ip:10.0.0.0/24 or x509:CN=gateway.");

@@ -6,13 +6,17 @@ import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
+import io.zookit.kernel.ServerMemory;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.ReloadReport;
 import io.zookit.monitoring.audit.AuditLog;
-import io.zookit.pipeline.Pipeline;
+import io.zookit.node.Additions;
+import io.zookit.node.Node;
+import io.zookit.operator.ConfigReloader;
+import io.zookit.operator.HistoryJobs;
+import io.zookit.operator.OperatorParts;
 import io.zookit.pipeline.setup.ClientAddresses;
-import io.zookit.pipeline.setup.ConfigReloader;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.ThreadWorkers;
@@ -155,7 +159,8 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     private void run(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
-        TrustedGateways.check(config, plugins.authSchemes());
+        Additions additions = Additions.find();
+        TrustedGateways.check(config, plugins.authSchemes(), additions);
         RequiredSchemes.check(config, plugins.authSchemes());
         if (config.secureClientPort().isPresent()) {
             plugins.transport().prepareSecure();
@@ -184,42 +189,50 @@ public final class ZookitServer implements AutoCloseable {
         InProcessTransport transport = new InProcessTransport(sockets);
         ThreadWorkers workers = new ThreadWorkers(role -> new NamedThreads(name, role));
         AtomicReference<Config> inEffect = new AtomicReference<>(config);
-        Pipeline pipeline = recovered(
+        HistoryJobs history = additions
+                .history()
+                .map(provider -> provider.create(
+                        watched,
+                        () -> StorageAdapters.archive(storage),
+                        config.dataDir(),
+                        ServerMemory.budget(config).historyQueryBytes(),
+                        surroundings.clock()))
+                .orElse(HistoryJobs.OMITTED);
+        Node node = recovered(
                 config,
                 identity,
-                () -> pipeline(inEffect, identity, plugins, repair, transport, surroundings, workers));
+                () -> node(inEffect, identity, plugins, repair, transport, surroundings, workers, additions, history));
         if (!repair.state().awaitsRepair()) {
             DataDirectories.claim(config, storage);
             site.deleteJournal();
         }
         site.watchDirectories();
-        role = pipeline::role;
-        clientAddress = pipeline::clientAddress;
-        secureClientAddress = pipeline::secureClientAddress;
-        LOG.info("recovered {}", pipeline.recoveryText());
+        role = node::role;
+        clientAddress = node::clientAddress;
+        secureClientAddress = node::secureClientAddress;
+        LOG.info("recovered {}", node.recoveryText());
         running.push(stalls::stop);
-        SnapshotRequestWatcher snapshotRequests =
-                new SnapshotRequestWatcher(new SnapshotRequestFile(config.dataDir()), pipeline::takeSnapshotToReclaim);
+        SnapshotRequestWatcher snapshotRequests = new SnapshotRequestWatcher(
+                new SnapshotRequestFile(config.dataDir()), node.operators().administration::takeSnapshotToReclaim);
         running.push(snapshotRequests::stop);
         IntegrityJob integrity = new IntegrityJob(
                 config,
                 repair,
                 site,
-                pipeline,
+                node,
                 surroundings.clock(),
                 replaced -> fail("The check of the data directories", replaced),
                 () -> restart(inEffect::get, plugins.loaded()));
         running.push(integrity::stop);
-        running.push(pipeline::close);
+        running.push(node::close);
         running.push(transport::close);
-        running.push(pipeline::leaveEnsemble);
-        running.push(pipeline::dismissRelays);
+        running.push(node::leaveEnsemble);
+        running.push(node::dismissRelays);
         running.push(storage::closesSoon);
-        pipeline.start(
-                new ClientAddresses(identity.clients(), identity.secureClients(), config.clientPortListenBacklog()));
+        node.start(new ClientAddresses(identity.clients(), identity.secureClients(), config.clientPortListenBacklog()));
         stalls.start(
                 () -> {
-                    List<RunningTask> tasks = new ArrayList<>(pipeline.runningTasks());
+                    List<RunningTask> tasks = new ArrayList<>(node.runningTasks());
                     tasks.addAll(workers.runningTasks());
                     return tasks;
                 },
@@ -228,20 +241,19 @@ public final class ZookitServer implements AutoCloseable {
                 new NamedThreads(name, "standstill-watch"));
         snapshotRequests.start(workers);
         if (config.flag("shadow.enabled")) {
-            ShadowRecorder recorder = new ShadowRecorder(config.dataDir(), pipeline, surroundings.clock());
+            ShadowRecorder recorder = new ShadowRecorder(config.dataDir(), node, surroundings.clock());
             running.push(recorder::stop);
             recorder.start(workers);
         }
         // The check pauses inside the storage plugin, which the stall monitor must not report.
         integrity.start(new ThreadWorkers(role -> new NamedThreads(name, role)));
-        watched.setDataState(pipeline::dataState);
-        ServerHistory history =
-                new ServerHistory(watched, () -> StorageAdapters.archive(storage), config, surroundings.clock());
+        watched.setDataState(node::dataState);
+
         watched.setHistory(history);
-        watched.serves(pipeline, transport, new NamedThreads(name, "status"));
-        tools.enable(history, pipeline.enableJobs(history, history::deleteOutdatedIndexes), storage);
+        watched.serves(node, transport, new NamedThreads(name, "status"));
+        tools.enable(history, node.operators().purge, storage);
         if (config.flag("jvm.pause.monitor")) {
-            JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), pipeline::recordPause);
+            JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), node::recordPause);
             running.push(pauses.start(new NamedThreads(name, "pause-monitor"))::stop);
         }
         audit.serverStarted();
@@ -339,7 +351,7 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /** Recovers the stored state and builds the pipeline, responding to liveness probes in the meantime. */
-    private Pipeline recovered(Config config, ServerIdentity identity, Supplier<Pipeline> pipeline) {
+    private Node recovered(Config config, ServerIdentity identity, Supplier<Node> node) {
         Optional<RecoveryPort> port = identity.clients()
                 .filter(address -> address.getPort() != 0)
                 .map(address -> new RecoveryPort(
@@ -350,20 +362,22 @@ public final class ZookitServer implements AutoCloseable {
                         new NamedThreads(name, "recovery-port")));
         port.ifPresent(RecoveryPort::start);
         try {
-            return pipeline.get();
+            return node.get();
         } finally {
             port.ifPresent(RecoveryPort::close);
         }
     }
 
-    private Pipeline pipeline(
+    private Node node(
             AtomicReference<Config> inEffect,
             ServerIdentity identity,
             Plugins plugins,
             DataRepair repair,
             InProcessTransport transport,
             Surroundings surroundings,
-            ThreadWorkers workers) {
+            ThreadWorkers workers,
+            Additions additions,
+            HistoryJobs history) {
         Config config = Objects.requireNonNull(inEffect.get());
         SessionSecret secret = new SessionSecret(config, repair.storage().values());
         Function<String, ThreadFactory> threads = role -> new NamedThreads(name, role);
@@ -387,16 +401,18 @@ public final class ZookitServer implements AutoCloseable {
                 this::fail,
                 audit);
         ServerMachine machine = machine(inEffect::get, identity, plugins);
-        Pipeline pipeline = new Pipeline(parts, PipelineSettings.of(config, machine));
+        OperatorParts operators =
+                new OperatorParts(ServerVersion.text(), PipelineSettings.words(config), reloader(), history);
+        Node node = new Node(parts, operators, additions, PipelineSettings.ofNode(config, machine));
         try {
             secret.save(repair.storage().values());
         } catch (RuntimeException failure) {
-            pipeline.close();
+            node.close();
             throw failure;
         }
-        reloader = new ServerReloader(inEffect, plugins, pipeline, machine);
-        pipeline.reloader(reloader);
-        return pipeline;
+        reloader = new ServerReloader(inEffect, plugins, node, machine);
+
+        return node;
     }
 
     private ServerMachine machine(Supplier<Config> config, ServerIdentity identity, Plugins plugins) {

@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
-import io.zookit.pipeline.setup.EnsembleOptions;
-import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.member.state.EnsembleOptions;
+import io.zookit.member.state.SessionScope;
 import io.zookit.simulator.world.RandomStream;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.member.state.SessionScope;
 import java.util.Set;
 
 /**

@@ -1,10 +1,14 @@
 package io.zookit.simulator;
 
+import io.zookit.model.ReloadReport;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.node.Additions;
+import io.zookit.node.Node;
+import io.zookit.node.StateView;
+import io.zookit.operator.HistoryJobs;
+import io.zookit.operator.OperatorParts;
 import io.zookit.persistence.RecoveryProgress;
-import io.zookit.pipeline.Pipeline;
-import io.zookit.pipeline.StateView;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.session.SessionIds;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -43,7 +48,7 @@ final class Replica {
     private final ObservedExpiry expiry;
     private final SimulatedWorkers workers;
     private final SimulatedTransport transport;
-    private final Pipeline pipeline;
+    private final Node node;
 
     /** Transactions that are logged but not yet known to be applied and committed. */
     private final Deque<StoredTxn> unreported = new ArrayDeque<>();
@@ -88,7 +93,12 @@ final class Replica {
                 new RecoveryProgress(),
                 this::failed,
                 AuditLog.off());
-        pipeline = new Pipeline(parts, ReplicaOptions.of(world.options, server.id()));
+        OperatorParts operators = new OperatorParts(
+                "simulated",
+                Set.of(),
+                (dryRun, sessionId) -> ReloadReport.failed("A simulation has no configuration file."),
+                HistoryJobs.OMITTED);
+        node = new Node(parts, operators, Additions.find(), ReplicaOptions.of(world.options, server.id()));
         if (process.storage().awaitsRepair()) {
             process.storage().replaced();
         }
@@ -96,7 +106,7 @@ final class Replica {
         newestZxid = process.storage().lastZxid();
         unreported.addAll(process.storage().after(reportedZxid));
         lastDigest = reportedZxid == 0
-                ? new DataTree(pipeline.view().tree().options()).digest()
+                ? new DataTree(node.view().tree().options()).digest()
                 : world.checkers.history().digestAt(reportedZxid);
         if (reportedZxid != 0) {
             world.checkers.loaded(server, reportedZxid, lastDigest);
@@ -123,7 +133,7 @@ final class Replica {
     }
 
     void start() {
-        pipeline.start(ADDRESSES);
+        node.start(ADDRESSES);
     }
 
     /** Accepts a client connection. */
@@ -166,7 +176,7 @@ final class Replica {
         if (storage.loggedZxid() <= snapshotZxid) {
             unreported.clear();
             reportedZxid = snapshotZxid;
-            lastDigest = pipeline.view().tree().digest();
+            lastDigest = node.view().tree().digest();
             if (snapshotZxid != 0) {
                 world.checkers.loaded(server, snapshotZxid, lastDigest);
             }
@@ -212,7 +222,7 @@ final class Replica {
 
     /** Reports the applied transactions to the checkers. */
     void reportApplied() {
-        DataTree tree = pipeline.view().tree();
+        DataTree tree = node.view().tree();
         long through = Math.min(tree.lastZxid(), committedZxid);
         while (!unreported.isEmpty() && unreported.getFirst().zxid() <= through) {
             StoredTxn txn = unreported.removeFirst();
@@ -252,7 +262,7 @@ final class Replica {
     }
 
     StateView state() {
-        return pipeline.view();
+        return node.view();
     }
 
     /** Returns the newest zxid that is applied and known to be committed. */
@@ -275,12 +285,14 @@ final class Replica {
     }
 
     Map<String, Long> transientCharges() {
-        return pipeline.view().memory().transientCharges();
+        return node.view().memory().transientCharges();
     }
 
     /** Runs an operator's query, and passes its JSON to a callback. */
     void query(long serverId, MemberQuery query, Consumer<String> callback) {
-        var unused = pipeline.query(serverId, query)
+        var unused = node.operators()
+                .queries
+                .submit(serverId, query)
                 .thenAccept(json -> callback.accept(new String(json, StandardCharsets.UTF_8)));
     }
 }

@@ -1,16 +1,15 @@
 package io.zookit.simulator;
 
 import io.zookit.monitoring.Machine;
-import io.zookit.monitoring.ServerDescription;
+import io.zookit.node.GatewayTrust;
+import io.zookit.node.NodeOptions;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
-import io.zookit.pipeline.limits.GatewayTrust;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.simulator.SimulationOptions.Fault;
 import java.util.List;
-import java.util.Set;
 
 /** Configures the request pipeline with small limits, so that a few requests are enough to reach each limit. */
 final class ReplicaOptions {
@@ -39,7 +38,15 @@ final class ReplicaOptions {
         return GatewayScenario.isPartOf(options) ? 2_048 << (int) (options.seed() % 7) : CHANGES_BYTES_MAX;
     }
 
-    static PipelineOptions of(SimulationOptions options, long serverId) {
+    static NodeOptions of(SimulationOptions options, long serverId) {
+        return new NodeOptions(
+                pipeline(options, serverId),
+                Deployment.of(options)::ensembleOptions,
+                options.faults().contains(Fault.RECONFIG),
+                new GatewayTrust(List.of(Access.identity(GatewayScenario.TRUSTED)), false));
+    }
+
+    private static PipelineOptions pipeline(SimulationOptions options, long serverId) {
         return new PipelineOptions(
                 REQUESTS,
                 TRANSACTIONS,
@@ -58,15 +65,10 @@ final class ReplicaOptions {
                 false,
                 true,
                 true,
-                options.faults().contains(Fault.RECONFIG),
                 new ReaperPolicy(SWEEP_MILLIS, SWEEP_MILLIS, 0),
-                Deployment.of(options).ensembleOptions(),
-                Limits.none().withGateways(new GatewayTrust(List.of(Access.identity(GatewayScenario.TRUSTED)), false)),
-                Set.of(),
-                new ServerDescription(
-                        "simulated",
-                        RepairScenario.isPartOf(options) || SessionCloser.isPartOf(options)
-                                ? new SimulatedMachine(serverId)
-                                : Machine.UNKNOWN));
+                Limits.none(),
+                RepairScenario.isPartOf(options) || SessionCloser.isPartOf(options)
+                        ? new SimulatedMachine(serverId)
+                        : Machine.UNKNOWN);
     }
 }

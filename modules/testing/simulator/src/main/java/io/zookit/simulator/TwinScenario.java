@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.pipeline.setup.SessionScope;
+import io.zookit.member.state.SessionScope;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;

@@ -51,7 +51,7 @@ public final class AdminCommands {
         add("stat_reset srst", ServerCommands::reset, SERVICE);
         add("stats stat", ClientCommands::statistics, SERVICE, MACHINE);
         add("system_properties sysp", ServerCommands::properties, SETTINGS);
-        add("top", TopCommand::top, SERVICE);
+        add("top", context -> context.facts().top(context.parameters()), SERVICE);
         add("voting_view", EnsembleCommands::voters, SERVICE);
         add("watch_summary wchs", ClientCommands::watchTotals, SERVICE);
         add("watches wchc", ClientCommands::watchesBySession, SERVICE);

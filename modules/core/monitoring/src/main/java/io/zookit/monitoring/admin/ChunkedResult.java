@@ -48,7 +48,7 @@ public final class ChunkedResult {
      *
      * @param sum computes the aggregate, on the requesting thread
      */
-    static ChunkedResult summedUp(Stream<?> pieces, Function<List<Object>, Object> sum) {
+    public static ChunkedResult summedUp(Stream<?> pieces, Function<List<Object>, Object> sum) {
         return new ChunkedResult(pieces, sum);
     }
 

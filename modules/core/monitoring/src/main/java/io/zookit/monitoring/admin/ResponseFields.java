@@ -6,10 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the named fields of a response, in insertion order. */
-final class ResponseFields {
+public final class ResponseFields {
     private final Map<String, @Nullable Object> facts = new LinkedHashMap<>();
 
-    ResponseFields put(String name, @Nullable Object value) {
+    /** Creates an empty response. */
+    public ResponseFields() {}
+
+    public ResponseFields put(String name, @Nullable Object value) {
         facts.put(name, value);
         return this;
     }
@@ -19,11 +22,11 @@ final class ResponseFields {
         return this;
     }
 
-    Map<String, @Nullable Object> facts() {
+    public Map<String, @Nullable Object> facts() {
         return facts;
     }
 
-    CommandAnswer answer() {
+    public CommandAnswer answer() {
         return new CommandAnswer(facts, null);
     }
 }

@@ -1,8 +1,7 @@
 package io.zookit.monitoring.words;
 
 import io.zookit.monitoring.metrics.Measurements;
-import io.zookit.monitoring.usage.ConnectionWatchCount;
-import io.zookit.monitoring.usage.UsageSamples;
+import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
 import java.util.List;
 import java.util.Map;
@@ -131,11 +130,8 @@ public interface ServerFacts {
     /** Returns the current time on the monotonic clock. Thread-safe. */
     long nowNanos();
 
-    /** Returns the sampled load statistics. */
-    UsageSamples usage();
-
-    /** Returns the watch count of each connection. The stream is evaluated lazily. */
-    Stream<ConnectionWatchCount> watchers();
+    /** Returns the response to the admin command {@code top}. */
+    CommandAnswer top(Map<String, String> parameters);
 
     /** Resets the statistics that {@code srvr} and {@code mntr} report. */
     void resetServer();

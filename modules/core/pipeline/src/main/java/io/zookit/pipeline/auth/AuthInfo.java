@@ -225,7 +225,7 @@ public final class AuthInfo {
     }
 
     /** Returns the current identities that the client has authenticated in a scheme, without granted ones. */
-    List<Id> authenticated(String scheme) {
+    public List<Id> authenticated(String scheme) {
         removeEnded();
         return authentications.keySet().stream()
                 .filter(id -> id.scheme().equals(scheme))
@@ -233,7 +233,7 @@ public final class AuthInfo {
     }
 
     /** Returns whether an authenticated identity never expires. */
-    boolean isPermanent(Id id) {
+    public boolean isPermanent(Id id) {
         Authentication authentication = authentications.get(id);
         return authentication != null && authentication.checks.peekFirst() == PERMANENT;
     }

@@ -11,6 +11,9 @@ public final class OpenExchange {
     private String scheme = "";
     private @Nullable AuthExchange exchange;
 
+    /** Creates the holder of a connection that has no exchange in progress. */
+    public OpenExchange() {}
+
     public void put(String schemeName, AuthExchange unfinished) {
         scheme = schemeName;
         exchange = unfinished;

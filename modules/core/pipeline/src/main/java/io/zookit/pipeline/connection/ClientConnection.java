@@ -21,11 +21,8 @@ import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
-import io.zookit.wire.RelayConnect;
-import io.zookit.wire.RelayNotice;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +39,7 @@ public final class ClientConnection implements Caller, CommandClient {
     private final ConnectionOutput replies;
     private final long acceptedMillis;
     private volatile boolean closed;
+    private volatile ConnectionProtocol protocol = ConnectionProtocol.PLAIN;
 
     private final ConnectionInput input = new ConnectionInput();
     private final OpenExchange exchange = new OpenExchange();
@@ -58,7 +56,7 @@ public final class ClientConnection implements Caller, CommandClient {
     private @Nullable AuthInfo authInfo;
 
     private @Nullable HeldEvents held;
-    private @Nullable RelayState relay;
+
     /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
 
@@ -118,6 +116,12 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Resumes reading after a connect request or credentials have been accepted. */
     public void acceptRequests() {
         input.phase(ConnectionInput.Phase.OPEN);
+        transport.resumeReading();
+    }
+
+    /** Resumes reading after a pause for lack of capacity. */
+    public void resumeReading() {
+        input.paused(false);
         transport.resumeReading();
     }
 
@@ -215,82 +219,31 @@ public final class ClientConnection implements Caller, CommandClient {
         return handshake;
     }
 
-    public void negotiate(ConnectRequest request) {
-        int options = request.protocolVersion() & (ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE);
-        // Servers accept any protocol version, and a client that sends an arbitrary one would not understand notices.
-        boolean wantsNotices = request.protocolVersion() == (options | RelayConnect.ABILITY);
-        handshake = new Handshake(wantsNotices ? request.protocolVersion() : options, request.hasReadOnly());
-        if (input.relay() != null || wantsNotices) {
-            relay = new RelayState();
-            RelayConnect.Move move = move();
-            input.extendedMultiRead = move != null && move.has(RelayNotice.EXTENDED_MULTI_READ);
-        }
+    /** Records the options of the connect request that the server supports, including the given bits of its protocol. */
+    public void negotiate(ConnectRequest request, int protocolOptions) {
+        int supported = ChangesRequest.ABILITY | ControlRequest.ADMINISTRATIVE | protocolOptions;
+        handshake = new Handshake(request.protocolVersion() & supported, request.hasReadOnly());
     }
 
-    /** Returns whether the peer is a relay, which receives notices and may move its session. */
-    public boolean isRelayed() {
-        return relay != null;
+    /** Thread-safe. */
+    public ConnectionProtocol protocol() {
+        return protocol;
     }
 
-    /** Returns the state of a connection that {@link #isRelayed}. */
-    public RelayState relay() {
-        return Objects.requireNonNull(relay, "relay");
+    /** Sets the protocol, before the connect request is published. */
+    public void protocol(ConnectionProtocol selected) {
+        protocol = selected;
     }
 
-    /** Returns the condition under which a relay resumes its session, or {@code null} if there is none. */
-    public RelayConnect.@Nullable Move move() {
-        RelayConnect first = input.relay();
-        return first == null ? null : first.move();
-    }
-
-    /** Returns whether a relay has moved here and has not yet received all that it missed. */
-    public boolean isReplaying() {
-        return relay != null && relay.phase() == RelayState.Phase.REPLAYING;
-    }
-
-    /** Returns whether the peer is a relay that has not received its last notice. */
-    public boolean takesNotices() {
-        return relay != null && relay.phase() != RelayState.Phase.CLOSED;
-    }
-
-    /** Ends the notices to a relay. If its replay is unfinished, its requests must not be executed. */
-    public void endRelay() {
-        if (relay != null && relay.close()) {
-            abandon();
-        }
-    }
-
-    /** Returns whether another member could continue this relay's connection. */
-    public boolean isMovable() {
-        return relay().allowsMove()
-                && session != null
-                && !session.isLocal()
-                && !session.isUpgrading()
-                && (held == null || held.heapBytes() == 0);
-    }
-
-    /** Returns the cxid for a write in an ensemble. It determines whether members retain the outcome. */
-    public int cxid(int xid) {
-        return relay == null ? xid : RelayConnect.cxid(xid);
-    }
-
-    private void announceFlags() {
-        replies.notice(this, RelayNotice.Kind.HEARTBEAT, new byte[0]);
-    }
-
-    /** Returns the flags for a notice. */
-    public int relayFlags() {
-        return (isMovable() ? RelayNotice.MOVABLE : 0)
-                | relay().memberFlags()
-                | (input.extendedMultiRead ? RelayNotice.EXTENDED_MULTI_READ : 0);
+    /** Returns whether watch events wait for the client to renew its credentials. */
+    public boolean holdsEvents() {
+        return held != null && held.heapBytes() > 0;
     }
 
     /** Closes the connection because of its input. Call on the transport thread. */
     public void closeDeliberately(String reason) {
-        if (relay == null) {
+        if (!protocol.defersClose(reason)) {
             transport.close();
-        } else {
-            relay.rejectInput(reason);
         }
     }
 
@@ -299,11 +252,9 @@ public final class ClientConnection implements Caller, CommandClient {
         return handshake != null && (handshake.protocolVersion() & ChangesRequest.ABILITY) != 0;
     }
 
-    /** Returns whether an auth response may carry a renewal key. A gateway of build 4 would pass it to its client as a zxid. */
+    /** Returns whether an auth response may carry a renewal key. */
     public boolean acceptsRenewalKeys() {
-        RelayConnect first = input.relay();
-        return isZookitClient()
-                || (first == null ? isRelayed() : (first.connect().protocolVersion() & RelayConnect.ABILITY) != 0);
+        return isZookitClient() || protocol.acceptsRenewalKeys();
     }
 
     /** Returns whether the client has requested an administrative session. */
@@ -354,10 +305,10 @@ public final class ClientConnection implements Caller, CommandClient {
         return authInfo;
     }
 
-    /** Returns the heap of the authenticated identities, the events that wait for their renewal, and a replay. */
+    /** Returns the heap of the authenticated identities, the events that wait for their renewal, and the protocol. */
     public long authenticatedBytes() {
-        long replayBytes = relay == null ? 0 : relay.replayBytes();
-        return replayBytes + (authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes()));
+        return protocol.heapBytes()
+                + (authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes()));
     }
 
     /**
@@ -368,7 +319,7 @@ public final class ClientConnection implements Caller, CommandClient {
         if (closed && memory.requestBytes() == 0) {
             authInfo = null;
             held = null;
-            endRelay();
+            var unused = protocol.end(Closure.FINAL, "the connection is closed");
             account.chargeIdentities(memory, 0);
         }
     }
@@ -388,11 +339,11 @@ public final class ClientConnection implements Caller, CommandClient {
         if (held == null) {
             held = new HeldEvents(access);
         }
-        if (!held.add(type, path, acl) || !replies.chargeHeldEvents(this)) {
+        if (!held.add(type, path, acl) || !replies.recharge(this)) {
             held = null;
             replies.abortForHeldEvents(this);
         }
-        announceFlags();
+        protocol.optionsChanged();
     }
 
     /** Returns the queue of requests that are waiting for their response, in request order. */
@@ -424,7 +375,6 @@ public final class ClientConnection implements Caller, CommandClient {
         output = writer;
     }
 
-    /** Returns the accounting of output that the client has not read, or {@code null} while there is little. */
     /** Returns whether the client has output that it has not read, or that waits in a backlog. */
     public boolean hasUnreadOutput() {
         return unread != null;
@@ -492,7 +442,7 @@ public final class ClientConnection implements Caller, CommandClient {
 
     @Override
     public void useExtendedMultiRead() {
-        input.extendedMultiRead = true;
-        announceFlags();
+        input.useExtendedMultiRead();
+        protocol.optionsChanged();
     }
 }

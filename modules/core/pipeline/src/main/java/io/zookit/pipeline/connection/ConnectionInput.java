@@ -1,8 +1,5 @@
 package io.zookit.pipeline.connection;
 
-import io.zookit.wire.RelayConnect;
-import org.jspecify.annotations.Nullable;
-
 /**
  * The part of a connection that its transport thread owns: the position in the incoming stream. The state thread
  * changes the phase only during {@link Phase#CONNECTING}, in which the transport thread does not read.
@@ -21,8 +18,7 @@ public final class ConnectionInput {
     }
 
     private Phase phase = Phase.NEW;
-    private @Nullable RelayConnect relay;
-    private Admission admission = (address, port, certificates) -> "the connection has not been accepted";
+    private Admission admission = Admission.UNLIMITED;
     private long readNanos;
     private long receivedBytes;
 
@@ -30,7 +26,7 @@ public final class ConnectionInput {
     private volatile boolean paused;
 
     /** Set by the state thread before it announces the extension, and thus before the client uses it. */
-    volatile boolean extendedMultiRead;
+    private volatile boolean extendedMultiRead;
 
     ConnectionInput() {}
 
@@ -82,12 +78,7 @@ public final class ConnectionInput {
         return extendedMultiRead;
     }
 
-    /** Returns the first frame if it was a relay's, and {@code null} otherwise. */
-    public @Nullable RelayConnect relay() {
-        return relay;
-    }
-
-    public void relay(@Nullable RelayConnect first) {
-        relay = first;
+    public void useExtendedMultiRead() {
+        extendedMultiRead = true;
     }
 }

@@ -19,6 +19,9 @@ public final class EventFrame {
     private EventPage page = new EventPage(0);
     private boolean inPage;
 
+    /** Creates an encoder without a current event. */
+    public EventFrame() {}
+
     /** Makes an event the current one, and returns the length of its frame. */
     public int select(WatchEventType nextType, String nextPath, long nextZxid) {
         // The watchers of an event are notified consecutively with the same string, so this comparison is cheap.

@@ -3,6 +3,7 @@ package io.zookit.pipeline.connection;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.Request;
+import io.zookit.operation.WriteRequest;
 import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
@@ -135,6 +136,10 @@ public final class InFlight {
     @Nullable
     public Request request() {
         return request;
+    }
+
+    public boolean isWrite() {
+        return request instanceof WriteRequest<?>;
     }
 
     public long readyZxid() {

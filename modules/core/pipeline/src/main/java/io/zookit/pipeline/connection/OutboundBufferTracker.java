@@ -8,7 +8,6 @@ import io.zookit.pipeline.connection.UnreadOutput.Segment;
 import io.zookit.pipeline.connection.UnreadOutput.Sent;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.wire.JuteWriter;
-import io.zookit.wire.RelayNotice;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -234,15 +233,17 @@ public final class OutboundBufferTracker {
 
     /** Closes a connection immediately, and discards its output and the requests that have not started. */
     public void abort(ClientConnection connection) {
+        byte[] lastFrame = refresh(connection) == null
+                ? connection.protocol().end(Closure.FINAL, "the member is short of memory")
+                : null;
         connection.abandon();
         connection.markClosed();
-        if (connection.takesNotices() && refresh(connection) == null) {
-            // A reset would look like a crash. It is needed only to free unread output.
-            connection.endRelay();
-            connection.transport().send(RelayNotice.refusal(RelayNotice.Kind.CLOSE, "the member is short of memory"));
-            connection.transport().close();
-        } else {
+        if (lastFrame == null) {
             connection.transport().abort();
+        } else {
+            // A reset would look like a crash. It is needed only to free unread output.
+            connection.transport().send(ByteBuffer.wrap(lastFrame));
+            connection.transport().close();
         }
         closed(connection);
     }

@@ -4,6 +4,7 @@ import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.wire.ConnectRequest;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,12 +99,14 @@ public final class RequestQueue {
         return leaderRequests > 0;
     }
 
-    /** Returns the connect request, or {@code null} if none is queued. */
-    public @Nullable ConnectRequest connect() {
-        return connect;
+    /** Removes and returns the connect request, or returns {@code null} if none is queued. */
+    public @Nullable ConnectRequest takeConnect() {
+        ConnectRequest request = connect;
+        connect = null;
+        return request;
     }
 
-    public void connect(@Nullable ConnectRequest request) {
+    public void add(ConnectRequest request) {
         connect = request;
     }
 
@@ -112,7 +115,14 @@ public final class RequestQueue {
         return authentication;
     }
 
-    public void authentication(@Nullable Authentication result) {
+    /** Removes and returns the result of an authentication step, which must be queued. */
+    public Authentication takeAuthentication() {
+        Authentication result = Objects.requireNonNull(authentication, "authentication");
+        authentication = null;
+        return result;
+    }
+
+    public void add(Authentication result) {
         authentication = result;
     }
 

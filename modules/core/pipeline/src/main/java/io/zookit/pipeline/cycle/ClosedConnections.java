@@ -4,21 +4,23 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.memory.MemoryAccount;
-import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.stage.accept.AcceptStage;
 import io.zookit.pipeline.stage.accept.HandshakeTimeouts;
 import io.zookit.pipeline.stage.prepare.StartConditions;
+import io.zookit.pipeline.stage.prepare.WriteRoute;
+import io.zookit.pipeline.stage.reply.RequestObserver;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.session.Session;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
-import java.util.function.BooleanSupplier;
 
 /**
  * Releases everything that is charged to a closed connection. One that still has queued requests keeps its session
- * until they have started. Started requests stay charged until they complete, or until an election interrupts them,
+ * until they have started. Started requests stay charged until they complete, or until the {@link WriteRoute} interrupts them,
  * because the requests of a closed connection are not retried.
  *
  * <p>Not thread-safe; used only by the state thread.
@@ -29,33 +31,31 @@ public final class ClosedConnections {
     private final HandshakeTimeouts handshakes;
     private final RunQueue runQueue;
     private final StartConditions conditions;
-    private final SessionLifecycle sessions;
+    private final SessionRoute sessions;
     private final OutboundBufferTracker unread;
     private final MemoryAccount memory;
     private final ResponseSequencer responses;
-    private final BooleanSupplier waitsForLeader;
+    private final WriteRoute route;
+    private final RequestObserver observer;
 
-    /** The closed connections that still have requests to start, and whether an election has interrupted each. */
+    /** The closed connections that still have requests to start, and whether each has been interrupted. */
     private final Map<ClientConnection, Boolean> closing = new HashMap<>();
 
     /** The closed connections whose started requests may not have completed, oldest first. */
     private final Queue<ClientConnection> completing = new ArrayDeque<>();
 
-    private int term;
-    private boolean wasElecting;
-
-    /** @param waitsForLeader whether clients are being kept until an election ends */
     public ClosedConnections(
             ServerContext server,
             AcceptStage accept,
             HandshakeTimeouts handshakes,
             RunQueue runQueue,
             StartConditions conditions,
-            SessionLifecycle sessions,
+            SessionRoute sessions,
             OutboundBufferTracker unread,
             MemoryAccount memory,
             ResponseSequencer responses,
-            BooleanSupplier waitsForLeader) {
+            WriteRoute route,
+            RequestObserver observer) {
         this.server = server;
         this.accept = accept;
         this.handshakes = handshakes;
@@ -65,8 +65,8 @@ public final class ClosedConnections {
         this.unread = unread;
         this.memory = memory;
         this.responses = responses;
-        this.waitsForLeader = waitsForLeader;
-        this.term = server.role().term();
+        this.route = route;
+        this.observer = observer;
     }
 
     void poll() {
@@ -83,18 +83,11 @@ public final class ClosedConnections {
                 runQueue.wake(closed);
             }
         }
-        boolean electing = !server.role().serves() || waitsForLeader.getAsBoolean();
-        boolean elected = !electing && (wasElecting || term != server.role().term());
-        if (!server.role().isStandalone() && (electing || elected)) {
+        if (route.pollInterruption()) {
             closing.replaceAll((connection, interrupted) -> true);
             completing.forEach(responses::abandon);
         }
-        if (!server.role().isStandalone() && elected) {
-            // The new role does not retry their requests either, but their sockets may close only later.
-            accept.connections().stream().filter(ClientConnection::isAbandoned).forEach(responses::abandon);
-        }
-        wasElecting = electing;
-        term = server.role().term();
+
         while (!completing.isEmpty() && completing.element().waitingCount() == 0) {
             completing.remove();
         }
@@ -113,7 +106,12 @@ public final class ClosedConnections {
     private void remove(ClientConnection closed) {
         conditions.remove(closed);
         closed.releaseIdentitiesIfUnused(memory);
-        sessions.disconnected(closed);
+        Session<ClientConnection> session = closed.session();
+        if (session != null) {
+            sessions.detach(closed, session);
+            closed.protocol().detached();
+            observer.detached(closed);
+        }
         if (closed.waitingCount() > 0) {
             completing.add(closed);
         }

@@ -2,8 +2,8 @@ package io.zookit.pipeline.cycle;
 
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.commit.CommitStage;
-import io.zookit.pipeline.stage.prepare.LeaderRequestHandler;
 import io.zookit.pipeline.thread.StateTaskQueue;
+import java.util.function.BooleanSupplier;
 
 /** The start of a cycle: takes the events and the commits that the consensus has delivered. */
 public final class ConsensusIntake {
@@ -13,24 +13,25 @@ public final class ConsensusIntake {
     private final StateTaskQueue tasks;
     private final CommitStage commit;
     private final ApplyStage apply;
-    private final LeaderRequestHandler learners;
+    private final BooleanSupplier mustApplyAll;
 
-    public ConsensusIntake(StateTaskQueue tasks, CommitStage commit, ApplyStage apply, LeaderRequestHandler learners) {
+    /** @param mustApplyAll whether this cycle must apply all committed transactions, however long that takes */
+    public ConsensusIntake(StateTaskQueue tasks, CommitStage commit, ApplyStage apply, BooleanSupplier mustApplyAll) {
         this.tasks = tasks;
         this.commit = commit;
         this.apply = apply;
-        this.learners = learners;
+        this.mustApplyAll = mustApplyAll;
     }
 
     /**
-     * Drains the task queue before reading the committed zxid. Every transaction that was committed before a learner
-     * sent a request is therefore applied here before that request is processed.
+     * Drains the task queue before reading the committed zxid. Every transaction that was committed before a task queued a request is
+     * therefore applied before that request is processed.
      *
      * @return whether committed transactions are left for the next cycle
      */
     boolean poll(long startNanos) {
         tasks.drain();
-        long endNanos = learners.hasQueued() ? Long.MAX_VALUE : startNanos + APPLY_NANOS;
+        long endNanos = mustApplyAll.getAsBoolean() ? Long.MAX_VALUE : startNanos + APPLY_NANOS;
         return apply.applyUpTo(commit.committedZxid(), endNanos);
     }
 }

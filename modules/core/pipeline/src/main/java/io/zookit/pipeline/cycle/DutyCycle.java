@@ -1,7 +1,7 @@
 package io.zookit.pipeline.cycle;
 
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
-import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.pipeline.thread.CycleClock;
 import io.zookit.pipeline.thread.CycleTimer;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
@@ -18,7 +18,7 @@ public final class DutyCycle {
     private final List<TimedTask> backlog;
     private final RequestIntake intake;
     private final List<TimedTask> timers;
-    private final ResponseSequencer responses;
+    private final CycleClock cycle;
     private final DiskSpaceMonitor diskSpace;
     private final CycleOutput output;
     private final CycleTimer timer;
@@ -37,7 +37,7 @@ public final class DutyCycle {
             List<TimedTask> backlog,
             RequestIntake intake,
             List<TimedTask> timers,
-            ResponseSequencer responses,
+            CycleClock cycle,
             DiskSpaceMonitor diskSpace,
             CycleOutput output,
             CycleTimer timer,
@@ -47,7 +47,7 @@ public final class DutyCycle {
         this.backlog = backlog;
         this.intake = intake;
         this.timers = timers;
-        this.responses = responses;
+        this.cycle = cycle;
         this.diskSpace = diskSpace;
         this.output = output;
         this.timer = timer;
@@ -61,7 +61,7 @@ public final class DutyCycle {
      */
     public boolean run() {
         long nowMillis = begin();
-        boolean unapplied = consensus.poll(responses.cycleNanos());
+        boolean unapplied = consensus.poll(cycle.nanos());
         run(backlog, nowMillis);
         intake.poll();
         run(timers, nowMillis);
@@ -80,7 +80,7 @@ public final class DutyCycle {
     private long begin() {
         long nowMillis = clock.monotonicMillis();
 
-        responses.beginCycle(clock.monotonicNanos());
+        cycle.begin(clock.monotonicNanos());
         diskSpace.beginCycle(nowMillis);
         return nowMillis;
     }

@@ -1,6 +1,5 @@
 package io.zookit.pipeline.cycle;
 
-import io.zookit.monitoring.FourLetterCommandRunner;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.connection.RequestQueue.Authentication;
@@ -9,6 +8,7 @@ import io.zookit.pipeline.schedule.RequestEvent;
 import io.zookit.pipeline.schedule.RequestRing;
 import io.zookit.pipeline.schedule.RequestScheduler;
 import io.zookit.pipeline.session.SessionTracker;
+import io.zookit.pipeline.stage.decode.CommandHandler;
 import io.zookit.pipeline.stage.decode.DecodeStage;
 import io.zookit.pipeline.stage.decode.PendingCommand;
 import io.zookit.pipeline.state.ServerContext;
@@ -26,7 +26,7 @@ public final class RequestIntake {
     private final DecodeStage decode;
     private final RunQueue runQueue;
     private final RequestScheduler scheduler;
-    private final FourLetterCommandRunner commandRunner;
+    private final CommandHandler commands;
     private final SessionTracker sessions;
     private final ClosedConnections closed;
 
@@ -36,7 +36,7 @@ public final class RequestIntake {
             DecodeStage decode,
             RunQueue runQueue,
             RequestScheduler scheduler,
-            FourLetterCommandRunner commandRunner,
+            CommandHandler commands,
             SessionTracker sessions,
             ClosedConnections closed) {
         this.server = server;
@@ -44,7 +44,7 @@ public final class RequestIntake {
         this.decode = decode;
         this.runQueue = runQueue;
         this.scheduler = scheduler;
-        this.commandRunner = commandRunner;
+        this.commands = commands;
         this.sessions = sessions;
         this.closed = closed;
     }
@@ -68,7 +68,7 @@ public final class RequestIntake {
         PendingCommand next;
         while ((next = decode.pendingCommands().poll()) != null) {
             countReceived(next.connection());
-            commandRunner.submit(next.connection(), next.command());
+            commands.submit(next.connection(), next.command());
         }
     }
 
@@ -79,9 +79,9 @@ public final class RequestIntake {
         RequestQueue queue = connection.queue();
         switch (event.kind()) {
             case REQUEST -> connection.enqueue(event.request());
-            case CONNECT -> queue.connect(event.connectRequest());
+            case CONNECT -> queue.add(event.connectRequest());
             case AUTHENTICATED ->
-                queue.authentication(new Authentication(
+                queue.add(new Authentication(
                         event.xid(),
                         event.saslRequest(),
                         event.verdict(),

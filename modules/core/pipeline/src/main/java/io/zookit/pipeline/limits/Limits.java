@@ -2,7 +2,12 @@ package io.zookit.pipeline.limits;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.operation.CapacityError;
+import io.zookit.operation.LimitListener;
+import io.zookit.operation.MultiReadLimits;
+import io.zookit.operation.RequestLimits;
+import io.zookit.operation.WatchLimits;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * The settings that determine which requests the pipeline admits: required authentication, quotas, and resource and
@@ -22,7 +27,6 @@ import java.util.Set;
  * @param rates the request rate limits per path and per user
  * @param sizes the limits for watch memory and for multiRead
  * @param capacityError the code of a write that is refused because of the data limit or low disk space
- * @param gateways the gateways that may act for other clients
  */
 public record Limits(
         Set<String> requiredSchemes,
@@ -36,8 +40,7 @@ public record Limits(
         ConnectionRate connections,
         RateRules rates,
         SizeLimits sizes,
-        ErrorCode capacityError,
-        GatewayTrust gateways) {
+        ErrorCode capacityError) {
     /** The default length up to which a request counts as small. */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 
@@ -65,26 +68,7 @@ public record Limits(
                 connections,
                 rates,
                 SizeLimits.NONE,
-                CapacityError.DEFAULT,
-                GatewayTrust.NONE);
-    }
-
-    /** Returns these limits with other trusted gateways. */
-    public Limits withGateways(GatewayTrust trusted) {
-        return new Limits(
-                requiredSchemes,
-                enforceQuota,
-                largeRequestBytes,
-                waitMillisMax,
-                staleness,
-                watchesPerConnection,
-                ephemeralsPerSession,
-                freeSpace,
-                connections,
-                rates,
-                sizes,
-                capacityError,
-                trusted);
+                CapacityError.DEFAULT);
     }
 
     /** Returns a configuration in which all of these limits are disabled. */
@@ -100,5 +84,20 @@ public record Limits(
                 FreeSpaceFloor.NONE,
                 ConnectionRate.UNLIMITED,
                 RateRules.NONE);
+    }
+
+    /**
+     * Returns the limits that the operations enforce.
+     *
+     * @param watchBytesMax supplies the heap that the data leaves for watches
+     */
+    public RequestLimits requests(LongSupplier watchBytesMax, LimitListener listener) {
+        return new RequestLimits(
+                watchesPerConnection,
+                ephemeralsPerSession,
+                enforceQuota,
+                new WatchLimits(sizes.watchBytesPerConnection(), sizes.watchBytes(), watchBytesMax),
+                new MultiReadLimits(sizes.multiReadOps(), sizes.multiReadBytes()),
+                listener);
     }
 }

@@ -2,8 +2,8 @@ package io.zookit.pipeline.limits;
 
 import io.zookit.model.Escapes;
 import io.zookit.monitoring.LimitViolations;
-import io.zookit.monitoring.usage.HeavyHitters;
-import io.zookit.monitoring.usage.HeavyHitters.Hit;
+import io.zookit.monitoring.metrics.HeavyHitters;
+import io.zookit.monitoring.metrics.HeavyHitters.Hit;
 import io.zookit.operation.Limit;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

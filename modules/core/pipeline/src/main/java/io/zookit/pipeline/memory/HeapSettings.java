@@ -1,7 +1,9 @@
 package io.zookit.pipeline.memory;
 
+import io.zookit.operation.DataLimit;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.tree.HeapLayout;
+import java.util.List;
 
 /**
  * The heap of this server, and the settings that divide it.
@@ -36,5 +38,16 @@ public record HeapSettings(
     /** Returns the maximum memory for znodes and sessions, or 0 for no limit. */
     public long dataBytes() {
         return isDataPooled() ? budget.dataBytes() : configuredDataBytes;
+    }
+
+    /** Returns the data limit as a list that is empty if there is none. Only the default limit is lowered by {@code withheldBytes}. */
+    public List<DataLimit.Budget> dataBudget(long withheldBytes) {
+        if (dataBytes() == 0) {
+            return List.of();
+        }
+        return List.of(
+                isDataPooled()
+                        ? new DataLimit.Budget(dataBytes(), layout(), budget.dataReserveBytes()).minus(withheldBytes)
+                        : new DataLimit.Budget(dataBytes(), layout()));
     }
 }

@@ -26,6 +26,9 @@ public final class RequestEvent {
     private @Nullable ConnectRequest connectRequest;
     private @Nullable AuthVerdict verdict;
 
+    /** Creates an empty slot. */
+    public RequestEvent() {}
+
     public void connect(ClientConnection from, ConnectRequest decoded) {
         connection = from;
         kind = Kind.CONNECT;

@@ -28,8 +28,8 @@ public final class RequestScheduler {
         /** Starts the oldest request of a connection. Returns false if it has to wait, or if there is none. */
         boolean startNext(ClientConnection connection);
 
-        /** Wakes the connections that have waited for a leader, if there is one now. */
-        void wakeAfterElection();
+        /** Wakes the connections that the write route has held, if it no longer does. */
+        void wakeHeld();
 
         /** Wakes one connection whose resource has become available, and returns whether there was one. */
         boolean wakeNext();
@@ -51,7 +51,7 @@ public final class RequestScheduler {
      * @param emptied called for a closed connection when its last request has started
      */
     public void run(Consumer<ClientConnection> emptied) {
-        prepare.wakeAfterElection();
+        prepare.wakeHeld();
         if (!hasWork()) {
             return;
         }

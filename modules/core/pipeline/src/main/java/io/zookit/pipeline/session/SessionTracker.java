@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +44,7 @@ public final class SessionTracker implements TimedTask {
     private final ServerRole role;
     private final ServerContext server;
     private final SessionExpiry expiry;
-    private final SessionLeases leases;
+    private final ActivityListener activity;
     private final OutstandingProposals proposals;
     private final ProposeStage propose;
     private final ReplyStage replies;
@@ -57,10 +58,20 @@ public final class SessionTracker implements TimedTask {
     private final PriorityQueue<Revocation> revocations =
             new PriorityQueue<>(Comparator.comparingLong(Revocation::expiryMillis));
 
+    /** Receives the activity of global sessions. */
+    @FunctionalInterface
+    public interface ActivityListener {
+        /**
+         * @param nowNanos the time of the activity, which is not earlier than the arrival of the connection's latest request. A server that leads
+         *     has already restarted the session's timeout, counting from this time
+         */
+        void active(ClientConnection connection, Session<ClientConnection> session, long nowNanos);
+    }
+
     public SessionTracker(
             ServerContext server,
             SessionExpiry expiry,
-            SessionLeases leases,
+            ActivityListener activity,
             OutstandingProposals proposals,
             ProposeStage propose,
             ReplyStage replies) {
@@ -68,7 +79,7 @@ public final class SessionTracker implements TimedTask {
         this.role = server.role();
         this.server = server;
         this.expiry = expiry;
-        this.leases = leases;
+        this.activity = activity;
         this.proposals = proposals;
         this.propose = propose;
         this.replies = replies;
@@ -98,15 +109,15 @@ public final class SessionTracker implements TimedTask {
     }
 
     /** Stops tracking the global sessions when a role ends. The next leader decides which of them expire. */
-    void end() {
+    public void end() {
         expired.clear();
         revocations.clear();
-        leases.end();
+
         state.sessions().forEach(session -> expiry.remove(session.id()));
     }
 
     /** Gives a session its full timeout. */
-    void track(long sessionId, int timeoutMillis) {
+    public void track(long sessionId, int timeoutMillis) {
         expiry.touch(sessionId, timeoutMillis, server.clock().monotonicMillis());
     }
 
@@ -114,20 +125,30 @@ public final class SessionTracker implements TimedTask {
      * Expires a revoked session when no client can rely on its last lease any longer, which takes 5/16 and 2/3 of the timeout. That is just before
      * Curator gives up a session by itself. The ordinary expiry is rounded up to a tick, so Curator's next session would find the old znodes.
      */
-    void expireAfterLease(Session<ClientConnection> session) {
+    public void expireAfterLease(Session<ClientConnection> session) {
         int longestMillis = Math.max(session.loggedTimeoutMillis(), session.timeoutMillis());
         revocations.add(
                 new Revocation(session.id(), server.clock().monotonicMillis() + longestMillis - longestMillis / 64));
     }
 
     /** Expires a global session without waiting for its timeout. */
-    void expireNow(long sessionId) {
+    public void expireNow(long sessionId) {
         untrack(sessionId);
         expired.add(sessionId);
     }
 
-    void untrack(long sessionId) {
+    public void untrack(long sessionId) {
         expiry.remove(sessionId);
+    }
+
+    /** Removes a global session whose close has been applied. The requester's connection is closed after its response instead. */
+    public void closed(long sessionId, @Nullable ClientConnection requester) {
+        untrack(sessionId);
+        Session<ClientConnection> session = state.sessions().remove(sessionId);
+        ClientConnection connection = session == null ? null : session.connection();
+        if (connection != null && connection != requester) {
+            replies.close(connection);
+        }
     }
 
     /** Records activity on a connection in the current cycle. */
@@ -154,7 +175,8 @@ public final class SessionTracker implements TimedTask {
         activeConnections.clear();
     }
 
-    void touch(ClientConnection connection, long nowNanos) {
+    /** Restarts the timeout of the session of a connection. */
+    public void touch(ClientConnection connection, long nowNanos) {
         Session<ClientConnection> session = connection.session();
         if (session == null || session.isClosing() || session.connection() != connection) {
             return;
@@ -163,7 +185,7 @@ public final class SessionTracker implements TimedTask {
             expiry.touch(session.id(), session.timeoutMillis(), NANOSECONDS.toMillis(nowNanos));
         }
         if (!session.isLocal()) {
-            leases.active(connection, session, nowNanos);
+            activity.active(connection, session, nowNanos);
         }
     }
 

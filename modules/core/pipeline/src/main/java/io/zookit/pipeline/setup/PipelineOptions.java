@@ -1,12 +1,11 @@
 package io.zookit.pipeline.setup;
 
-import io.zookit.monitoring.ServerDescription;
+import io.zookit.monitoring.Machine;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryLimits;
-import java.util.Set;
 
 /**
  * The configuration of a pipeline.
@@ -30,13 +29,9 @@ import java.util.Set;
  * @param skipAcl whether ACL checks are skipped
  * @param extendedTypes whether TTL znodes are enabled
  * @param digest whether the tree digest is maintained and written to the transaction log
- * @param reconfigEnabled whether clients may reconfigure the ensemble; on a standalone server this only selects the
- *     error that is returned
  * @param reaperPolicy determines when empty containers and expired TTL znodes are deleted
- * @param ensemble the role-dependent options of an ensemble member
  * @param limits the remaining limits
- * @param words the enabled four-letter commands; {@code *} enables all
- * @param description the information that the server reports about itself
+ * @param machine the limits and the heap usage of the process
  */
 public record PipelineOptions(
         int requestRingSize,
@@ -56,12 +51,11 @@ public record PipelineOptions(
         boolean skipAcl,
         boolean extendedTypes,
         boolean digest,
-        boolean reconfigEnabled,
+
         ReaperPolicy reaperPolicy,
-        EnsembleOptions ensemble,
+
         Limits limits,
-        Set<String> words,
-        ServerDescription description) {
+        Machine machine) {
 
     /** Returns the limits of the memory account. */
     public MemoryLimits memory() {

@@ -4,16 +4,17 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.persistence.RecoveredSessions;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.state.MoveHistory;
+import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.session.SessionTable;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Outcome;
 
-/** Rebuilds the session table, and the history that moving sessions need, during a recovery. */
-public record SessionRecovery(SessionTable<ClientConnection> table, MoveHistory history) implements RecoveredSessions {
+/** Rebuilds the session table and the {@link TxnHistory} during a recovery. */
+public record SessionRecovery(SessionTable<ClientConnection> table, TxnHistory history) implements RecoveredSessions {
     /** Starts with no sessions, for a tree that has been loaded from a snapshot. */
-    public SessionRecovery(DataTree tree) {
-        this(new SessionTable<>(), new MoveHistory(tree));
+    static SessionRecovery startingAt(DataTree tree, TxnHistory history) {
+        history.reset(tree);
+        return new SessionRecovery(new SessionTable<>(), history);
     }
 
     @Override

@@ -7,8 +7,6 @@ import java.util.concurrent.TimeUnit;
  * Throttles a snapshot so that it shares the CPU and the disk with client requests. The tree is traversed in short time
  * slices. An idle server runs the slices back to back. A busy server pauses after each one, so the snapshot takes
  * longer but request latency barely changes. The pauses are shorter if the next snapshot is already due.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 final class SnapshotThrottle {
     /** The longest time that the state thread traverses the tree in one cycle. */

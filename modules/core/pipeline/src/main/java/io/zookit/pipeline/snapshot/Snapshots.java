@@ -41,8 +41,6 @@ import org.slf4j.LoggerFactory;
  * change is applied, so a snapshot is exactly the state at one zxid.
  *
  * <p>If a learner needs a snapshot that cannot be stored, the same traversal feeds a {@link LearnerSnapshot}.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class Snapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
@@ -158,6 +156,7 @@ public final class Snapshots implements AutoCloseable {
      * @param rollLog requests a new log file
      * @param syncedZxid supplies the zxid of the last log sync, on any thread
      * @param announce schedules a cycle of the state thread
+     * @param announceTaken notifies the consensus of each completed snapshot
      */
     public Snapshots(
             ServerContext server,
@@ -167,6 +166,7 @@ public final class Snapshots implements AutoCloseable {
             Runnable rollLog,
             LongSupplier syncedZxid,
             Runnable announce,
+            Runnable announceTaken,
             Workers workers,
             RandomGenerator random,
             SnapshotOptions options) {
@@ -181,7 +181,7 @@ public final class Snapshots implements AutoCloseable {
         this.syncedZxid = syncedZxid;
         this.recoveredZxid = state.tree().lastZxid();
         this.announce = announce;
-        this.announceTaken = isStandalone ? () -> {} : server.ensemble()::snapshotTaken;
+        this.announceTaken = announceTaken;
         this.workers = workers;
         this.random = random;
         this.options = options;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaState {
     private DataTree tree;
     private PendingTree pending;
-    private MoveHistory history;
+    private final TxnHistory history;
     private SessionTable<ClientConnection> sessions;
     private final SessionTable<ClientConnection> localSessions = new SessionTable<>();
     private final WatchTable<Caller> watches;
@@ -29,12 +29,16 @@ public final class ReplicaState {
      * @param hashSalt a random value that prevents clients from choosing paths with colliding hashes
      */
     public ReplicaState(
-            DataTree tree, SessionTable<ClientConnection> sessions, long hashSalt, ChildListCache childLists) {
+            DataTree tree,
+            SessionTable<ClientConnection> sessions,
+            long hashSalt,
+            ChildListCache childLists,
+            TxnHistory history) {
         this.childLists = childLists;
         this.tree = tree;
         this.pending = new PendingTree(tree);
         this.sessions = sessions;
-        this.history = new MoveHistory(tree);
+        this.history = history;
         this.watches = new WatchTable<>(hashSalt);
     }
 
@@ -43,7 +47,7 @@ public final class ReplicaState {
         tree = otherTree;
         pending = new PendingTree(otherTree);
         sessions = otherSessions;
-        history = new MoveHistory(otherTree);
+
         childLists.clear();
     }
 
@@ -84,13 +88,7 @@ public final class ReplicaState {
         return watches;
     }
 
-    /** Returns the recent moves and write outcomes. */
-    public MoveHistory history() {
+    public TxnHistory history() {
         return history;
-    }
-
-    /** Continues the history that the recovery of the current tree has built. */
-    public void history(MoveHistory recovered) {
-        history = recovered;
     }
 }

@@ -2,139 +2,71 @@ package io.zookit.pipeline.state;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.Role;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The server's current role. Only the state thread changes it; any thread may read the role.
+ * The role that the consensus has given this server. Only the state thread changes it; any thread may read it.
  *
- * <p>The period between two role changes is called a <em>term</em>. Each client connection belongs to one term. When
- * the role changes, {@code ConnectionRetention} moves connections to the new term where possible.
- *
- * <p>With <em>session fencing</em>, the leader logs a transaction whenever a session moves to a new connection, and
- * renews the leases under which servers respond to clients. See {@code SessionTransitions}.
+ * <p>The period between two role changes is called a <em>term</em>. Each client connection belongs to one term. A standalone server has
+ * only one, in which it leads.
  */
-public final class ServerRole {
-    private final boolean standalone;
+public class ServerRole {
+    private final AtomicInteger term = new AtomicInteger();
     private volatile Role role = Role.LOOKING;
     private volatile long firstZxid;
-    private volatile boolean readOnly;
-    private boolean draining;
-    private final AtomicInteger term = new AtomicInteger();
-    private boolean fencesSessions;
 
-    /**
-     * Creates the role of a server that has no leader yet.
-     *
-     * @param standalone whether the server is standalone
-     */
-    public ServerRole(boolean standalone) {
-        this.standalone = standalone;
-    }
+    /** Creates the role of a server whose consensus has not started. */
+    public ServerRole() {}
 
-    /**
-     * Changes the role, without session fencing.
-     *
-     * @param next the new role
-     * @param epoch the epoch of the new role
-     */
+    /** Changes the role, which starts a term. */
     public void become(Role next, long epoch) {
-        become(next, epoch, false);
-    }
-
-    /**
-     * Changes the role.
-     *
-     * @param fencing see {@link #fencesSessions}
-     */
-    public void become(Role next, long epoch, boolean fencing) {
-        fencesSessions = fencing;
-        term.incrementAndGet();
+        beginTerm();
         firstZxid = Zxid.of(epoch, 0);
-        readOnly = false;
         role = next;
     }
 
-    /**
-     * Returns whether the current leader uses session fencing. The result is false for a standalone server, and under a
-     * leader of Apache ZooKeeper or of a Zookit version without this extension. Not thread-safe.
-     */
-    public boolean fencesSessions() {
-        return fencesSessions;
-    }
-
-    public Role now() {
-        return role;
-    }
-
-    /** Returns whether this server is standalone. */
-    public boolean isStandalone() {
-        return standalone;
-    }
-
-    /** Returns whether there is a leader, so that the server can serve clients. */
-    public boolean serves() {
-        return role != Role.LOOKING;
-    }
-
-    /** Enters or leaves read-only mode, which starts a new term. */
-    public void readOnly(boolean served) {
+    protected final void beginTerm() {
         term.incrementAndGet();
-        readOnly = served;
     }
 
-    /** Returns the term, which increases with each change of role or of read-only mode. Thread-safe. */
-    public int term() {
+    public final int term() {
         return term.get();
     }
 
-    /** Returns whether the server is in read-only mode, in which it serves read-only clients without a leader. */
+    public final Role now() {
+        return role;
+    }
+
+    /** Returns whether this is the only server, so that its role never ends and its clients have no other. */
+    public boolean isStandalone() {
+        return true;
+    }
+
+    /** Returns whether writes can be committed. */
+    public final boolean serves() {
+        return role != Role.LOOKING;
+    }
+
+    /** Returns whether reads are served although writes cannot be committed. */
     public boolean readsOnly() {
-        return readOnly;
+        return false;
     }
 
-    /**
-     * Starts or ends draining, during which the server accepts only administrative sessions. Draining continues across
-     * role changes.
-     */
-    public void draining(boolean now) {
-        draining = now;
-    }
-
-    /** Returns whether the server accepts only administrative sessions. Call only on the state thread. */
-    public boolean isDraining() {
-        return draining;
-    }
-
-    /** Returns whether this server orders writes, either standalone or as the leader of its ensemble. */
-    public boolean leads() {
+    /** Returns whether this server orders the writes. */
+    public final boolean leads() {
         return role == Role.LEADING;
     }
 
-    /** Returns whether this server forwards writes to a leader. */
-    public boolean forwards() {
+    /** Returns whether another server orders the writes. */
+    public final boolean forwards() {
         return role == Role.FOLLOWING || role == Role.OBSERVING;
     }
 
     /**
-     * Returns whether a request that arrives now may have to be forwarded. That also applies on a leader, which retries
-     * its uncommitted writes with its successor.
+     * Returns the zxid that marks the start of the current epoch. All earlier transactions are applied by then. A client that has seen this
+     * zxid is therefore not ahead of this server, even if the epoch has no transaction yet.
      */
-    public boolean mayForward() {
-        return !standalone;
-    }
-
-    /** Returns ZooKeeper's name for the role, such as {@code leading}. */
-    public String roleName() {
-        return role.name().toLowerCase(Locale.ROOT);
-    }
-
-    /**
-     * Returns the zxid that marks the start of the current epoch. An ensemble agrees on all earlier transactions before
-     * it serves clients in an epoch. A client that has seen this zxid is therefore not ahead of this server, even if
-     * the server has applied nothing in the epoch yet.
-     */
-    public long epochZxid() {
+    public final long epochZxid() {
         return firstZxid;
     }
 }

@@ -1,7 +1,7 @@
 package io.zookit.server.local;
 
 import io.zookit.config.Config;
-import io.zookit.pipeline.query.MemberJob;
+import io.zookit.operator.MemberJob;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.wire.JuteReader;

@@ -1,7 +1,7 @@
 package io.zookit.server.repair;
 
 import io.zookit.config.Config;
-import io.zookit.history.IndexDirectory;
+import io.zookit.operator.HistoryJobs;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -36,7 +36,7 @@ public final class UnencodedData {
     private final List<Path> roots;
 
     /** The top-level names of the storages that lack a codec, and of the history index. */
-    private final Set<String> names = new TreeSet<>(Set.of(IndexDirectory.NAME));
+    private final Set<String> names = new TreeSet<>(Set.of(HistoryJobs.INDEX_DIRECTORY));
 
     private final Set<Path> found = new TreeSet<>();
     private final List<String> failures = new ArrayList<>();

@@ -8,16 +8,17 @@ import java.util.Map;
 /** The mutants that break availability, local sessions, read-only mode or ensembles with Apache members. */
 public final class AvailabilityMistakes {
     private static final String ENSEMBLE = "ensemble";
+    private static final String MEMBER = "member";
     private static final String PIPELINE = "pipeline";
     private static final String ZAB = "zab";
 
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
             mutant(
                     Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE,
-                    new Edit(PIPELINE, "SessionLifecycle", "else if (now)", "else if (true)")),
+                    new Edit("diagnostics", "ServerDiagnostics", "if (now)", "if (true)")),
             mutant(
                     Mutant.EXPIRY_REPORTED_BEFORE_THE_CLOSE,
-                    new Edit(PIPELINE, "SessionOwners", "revoked != null && !revoked.isClosing()", "false")),
+                    new Edit(MEMBER, "SessionOwners", "revoked != null && !revoked.isClosing()", "false")),
             mutant(Mutant.COMMIT_OVERTAKES_SYNC, new Edit(ZAB, "Leading", "syncs.releaseBefore(zxid);", "")),
             mutant(
                     Mutant.CUMULATIVE_COMMIT_TO_APACHE,
@@ -32,17 +33,17 @@ public final class AvailabilityMistakes {
             mutant(
                     Mutant.REJECTED_REVALIDATION_OVERTAKES,
                     new Edit(
-                            PIPELINE,
+                            MEMBER,
                             "SessionOwners",
                             "boolean accepted = transfer(learner, sessionId, timeoutMillis, false);",
                             "if (find(sessionId) == null) { server.ensemble().revalidated(learner, sessionId, false); return; }\n"
                                     + "boolean accepted = transfer(learner, sessionId, timeoutMillis, false);")),
             mutant(
                     Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
-                    new Edit(PIPELINE, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),
+                    new Edit(MEMBER, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),
             mutant(
                     Mutant.CLIENT_XID_FORWARDED_WITHOUT_FENCING,
-                    new Edit(PIPELINE, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
+                    new Edit(MEMBER, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
             mutant(
                     Mutant.APPLY_WAITS_FOR_THE_LOCAL_DISK,
                     new Edit(
@@ -62,7 +63,7 @@ public final class AvailabilityMistakes {
                     new Edit(ZAB, "QuorumMonitor", "&& mayHaveSuccessor()", "")),
             mutant(
                     Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE,
-                    new Edit(PIPELINE, "ConnectionRetention", "outageShared = shared;", "")),
+                    new Edit(MEMBER, "ConnectionRetention", "outageShared = shared;", "")),
             mutant(
                     Mutant.CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
                     new Edit(PIPELINE, "ClosedConnections", "completing.forEach(responses::abandon);", "")),
@@ -79,14 +80,14 @@ public final class AvailabilityMistakes {
             mutant(
                     Mutant.ELECTION_ENDS_LOCAL_SESSIONS,
                     new Edit(
-                            PIPELINE,
-                            "SessionLifecycle",
+                            MEMBER,
+                            "MemberSessions",
                             "tracker.end();",
                             "tracker.end(); endLocalSessions(any -> true);")),
             mutant(
                     Mutant.LONGER_TIMEOUT_NOT_LOGGED,
                     new Edit(
-                            PIPELINE,
+                            MEMBER,
                             "SessionOwners",
                             "timeoutMillis > Objects.requireNonNull(find(sessionId)).loggedTimeoutMillis()",
                             "false")),
@@ -99,8 +100,7 @@ public final class AvailabilityMistakes {
                             "ClientConnection connection = java.util.Objects.requireNonNull(barrier.connection());")),
             mutant(
                     Mutant.READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
-                    new Edit(
-                            PIPELINE, "ConnectHandler", "role.readsOnly() && request.readOnly()", "role.readsOnly()")));
+                    new Edit(MEMBER, "MemberSessions", "role.readsOnly() && request.readOnly()", "role.readsOnly()")));
 
     private AvailabilityMistakes() {}
 

@@ -86,7 +86,13 @@ final class EditedClasses extends ClassLoader {
 
     private static Path fileOf(Edit edit) {
         for (String folder : List.of(
-                "plugins", "modules/api", "modules/lib", "modules/core", "modules/clients", "modules/testing")) {
+                "plugins",
+                "modules/api",
+                "modules/lib",
+                "modules/core",
+                "modules/additions",
+                "modules/clients",
+                "modules/testing")) {
             Path sources = PROJECT.resolve(folder).resolve(edit.module()).resolve("src/main/java");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> files = Files.walk(sources)) {

@@ -4,42 +4,56 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The classes of some modules anew, some of them edited: a simulation that is loaded by this runs servers with the mistake. Modules that know
  * nothing of the edited one stay shared, so that their code is compiled once for all mistakes.
  */
 final class EditedServer extends ClassLoader {
-    private static final String OPERATION = "io.zookit.operation.";
-    private static final String MONITORING = "io.zookit.monitoring.";
-    private static final String PERSISTENCE = "io.zookit.persistence.";
-    private static final String PIPELINE = "io.zookit.pipeline.";
-    private static final String SIMULATOR = "io.zookit.simulator.";
+    /** The modules of a server, each after those that it uses. */
+    private static final List<String> SERVER = List.of(
+            "tree",
+            "integrity",
+            "persistence",
+            "operation",
+            "monitoring",
+            "pipeline",
+            "member",
+            "operator",
+            "node",
+            "diagnostics",
+            "session-moves");
 
-    /** For each module that is edited the packages that know it. */
-    private static final Map<String, List<String>> ANEW = Map.ofEntries(
-            Map.entry("client", List.of("io.zookit.client.", "io.zookit.recipes.", SIMULATOR)),
-            Map.entry("relay", List.of("io.zookit.relay.", SIMULATOR)),
-            Map.entry("recipes", List.of("io.zookit.recipes.", SIMULATOR)),
-            Map.entry("tree", List.of("io.zookit.tree.", PERSISTENCE, OPERATION, MONITORING, PIPELINE, SIMULATOR)),
-            Map.entry("operation", List.of(OPERATION, MONITORING, PIPELINE, SIMULATOR)),
-            Map.entry("integrity", List.of("io.zookit.integrity.", PERSISTENCE, PIPELINE, SIMULATOR)),
-            Map.entry("persistence", List.of(PERSISTENCE, PIPELINE, SIMULATOR)),
-            Map.entry("pipeline", List.of(PIPELINE, SIMULATOR)),
-            Map.entry("protocol-keeper", List.of("io.zookit.protocol.keeper.")),
-            Map.entry("zab", List.of("io.zookit.zab.", "io.zookit.ensemble.", SIMULATOR)),
-            Map.entry("ensemble", List.of("io.zookit.ensemble.", SIMULATOR)));
+    /** For each other module that is edited, the modules that use it. */
+    private static final Map<String, List<String>> USERS = Map.of(
+            "client", List.of("client", "recipes", "simulator"),
+            "relay", List.of("relay", "simulator"),
+            "recipes", List.of("recipes", "simulator"),
+            "protocol-keeper", List.of("protocol.keeper"),
+            "zab", List.of("zab", "ensemble", "simulator"),
+            "ensemble", List.of("ensemble", "simulator"));
 
     private final Map<String, byte[]> edited;
     private final List<String> anew;
 
-    /**
-     * @param edits in files of one module
-     */
     EditedServer(ClassLoader parent, List<Edit> edits) {
         super(parent);
-        anew = ANEW.get(edits.get(0).module());
+        anew = edits.stream()
+                .flatMap(edit -> usersOf(edit.module()))
+                .distinct()
+                .map(name -> "io.zookit." + name.replace("session-", "") + ".")
+                .toList();
         edited = EditedClasses.compile(edits);
+    }
+
+    private static Stream<String> usersOf(String module) {
+        if (USERS.containsKey(module)) {
+            return USERS.get(module).stream();
+        }
+        // The node finds its additions through its own class loader, so they are always defined together.
+        int first = Math.min(SERVER.indexOf(module), SERVER.indexOf("node"));
+        return Stream.concat(SERVER.subList(first, SERVER.size()).stream(), Stream.of("simulator"));
     }
 
     /** Makes an object of the edited world. */

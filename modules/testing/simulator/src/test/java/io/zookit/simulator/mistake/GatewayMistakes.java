@@ -26,10 +26,10 @@ public final class GatewayMistakes {
                                     + " Request request = Request.of(frame, now);"))),
             Map.entry(
                     Mutant.MOVE_IGNORES_A_NEWER_CONNECTION,
-                    List.of(new Edit("pipeline", "MoveHistory", "MoveRecords.supersedes(other, token)", "false"))),
+                    List.of(new Edit("session-moves", "MoveHistory", "MoveRecords.supersedes(other, token)", "false"))),
             Map.entry(
                     Mutant.MOVE_EXECUTES_A_WRITE_AGAIN,
-                    List.of(new Edit("pipeline", "MoveHistory", "cxid == RelayConnect.cxid(cxid)", "false"))),
+                    List.of(new Edit("session-moves", "MoveHistory", "cxid == RelayConnect.cxid(cxid)", "false"))),
             Map.entry(
                     Mutant.MOVE_REPLAYS_NO_EVENTS,
                     List.of(new Edit("operation", "WatchReplay", "fire(change, access);", ""))),
@@ -49,14 +49,15 @@ public final class GatewayMistakes {
                             "RelayNotice.Kind.CLOSE"))),
             Map.entry(
                     Mutant.UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT,
-                    List.of(new Edit("pipeline", "AcceptStage", "gateways.trusts(identities, schemes)", "true"))),
+                    List.of(new Edit(
+                            "session-moves", "GatewayAdmission", "trust.trusts(identities, schemes)", "true"))),
             Map.entry(
                     Mutant.FORWARDED_CLIENT_HAS_THE_GATEWAYS_IDENTITY,
                     List.of(new Edit(
                             "pipeline",
                             "AcceptStage",
-                            "placed.forward(peer);",
-                            "placed.forward(peer); if (placed.isForwarded()) { return null; }"))),
+                            "placed.replacePeer(peer);",
+                            "placed.replacePeer(peer); if (peer != null) { return null; }"))),
             Map.entry(
                     Mutant.MOVE_TAKES_AN_UNKNOWN_WRITE_FOR_UNEXECUTED,
                     List.of(new Edit("relay", "ConnectionState", "requests.hasWrites()", "false"))),

@@ -13,7 +13,7 @@ public final class KeeperMistakes {
             Mutant.RECURSIVE_REMOVE_MISSES_PROPOSED_CHILDREN,
             List.of(new Edit("operation", "ExpansionView", "addExisting(path, changed, names);", "")),
             Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
-            List.of(new Edit("pipeline", "ExtensionSupport", "return !role.forwards()", "return true")));
+            List.of(new Edit("member", "ExtensionSupport", "return !role.forwards()", "return true")));
 
     private KeeperMistakes() {}
 

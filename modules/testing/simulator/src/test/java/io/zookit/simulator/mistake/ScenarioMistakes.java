@@ -7,7 +7,7 @@ import java.util.Map;
 public final class ScenarioMistakes {
     private static final Map<Mutant, List<Edit>> EDITS = Map.of(
             Mutant.RESUMED_DURING_AN_UPGRADE_WITHOUT_A_BARRIER,
-            List.of(new Edit("pipeline", "SessionLifecycle", "if (upgraded == null) {", "if (true) {")),
+            List.of(new Edit("member", "MemberSessions", "if (upgraded == null) {", "if (true) {")),
             Mutant.ABSTAINING_MEMBER_LEADS,
             List.of(new Edit("zab", "Looking", "return mayLead(received.leader())", "return true")));
 

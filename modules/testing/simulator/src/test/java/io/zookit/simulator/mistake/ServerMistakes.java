@@ -8,6 +8,7 @@ import java.util.Map;
 /** The mistakes in operations, the pipeline and the tree: what has to be written otherwise in which file. Nothing of them is in production code. */
 final class ServerMistakes {
     private static final String OPERATION = "operation";
+    private static final String MEMBER = "member";
     private static final String PIPELINE = "pipeline";
     private static final String TREE = "tree";
 
@@ -15,7 +16,7 @@ final class ServerMistakes {
             entry(
                     Mutant.APPLIED_BEFORE_COMMIT,
                     List.of(new Edit(
-                            PIPELINE,
+                            MEMBER,
                             "EnsembleReplicaAdapter",
                             "log.publishNow(zxid, record);",
                             "log.publishNow(zxid, record);\n        commit.committed(zxid);"))),
@@ -55,9 +56,9 @@ final class ServerMistakes {
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
                             new Edit(
-                                    PIPELINE,
+                                    MEMBER,
                                     "EnsembleReplicaAdapter",
-                                    "this.loggedZxid = stages.propose.outstanding().lastZxid();\n        stages.snapshots.suspend();",
+                                    "this.loggedZxid = core.proposals.lastZxid();\n        core.snapshots.suspend();",
                                     ""),
                             new Edit(
                                     PIPELINE,
@@ -78,7 +79,7 @@ final class ServerMistakes {
                     Mutant.ANSWERED_BEFORE_COMMIT,
                     List.of(new Edit(
                             PIPELINE,
-                            "WritePath",
+                            "WriteProposer",
                             "propose.propose(header, txn, connection, request);",
                             "if (txn instanceof Txn.Delete) {\n"
                                     + "            responses.respondOrQueue(connection, request.refused(io.zookit.model.ErrorCode.OK),"
@@ -109,7 +110,7 @@ final class ServerMistakes {
                             "responses.respondOrQueue(connection, request, InFlight.AT_FRONT);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,
-                    List.of(new Edit(PIPELINE, "RequestForwarder", "server.ensemble().sync();", "synced();"))),
+                    List.of(new Edit(MEMBER, "RequestForwarder", "server.ensemble().sync();", "synced();"))),
             entry(
                     Mutant.CLIENT_TAKEN_BACK_IN_TIME,
                     List.of(
@@ -120,30 +121,30 @@ final class ServerMistakes {
                                     "if (request.lastZxidSeen() < 0) {"),
                             // The move transaction would bring the server up to date, so it is skipped as well.
                             new Edit(
-                                    PIPELINE,
-                                    "SessionLifecycle",
+                                    MEMBER,
+                                    "MemberSessions",
                                     "switch (action)",
                                     "switch (action.compareTo(Resumption.Action.ATTACH) > 0 && session != null"
                                             + " && request.lastZxidSeen() > state.tree().lastZxid() ? Resumption.Action.ATTACH : action)"))),
             entry(
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
-                    List.of(new Edit(PIPELINE, "ConnectionRetention", "runQueue.retry(connection, undecided);", ""))),
+                    List.of(new Edit(MEMBER, "ConnectionRetention", "runQueue.retry(connection, undecided);", ""))),
             entry(
                     Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE,
-                    List.of(new Edit(PIPELINE, "SessionLifecycle", "if (moved) {", "if (false) {"))),
+                    List.of(new Edit(MEMBER, "MemberSessions", "if (moved) {", "if (false) {"))),
             entry(
                     Mutant.MOVE_TO_THE_LEADER_WITHOUT_A_BARRIER,
                     List.of(
                             new Edit(
-                                    PIPELINE,
-                                    "SessionLifecycle",
+                                    MEMBER,
+                                    "MemberSessions",
                                     "logsMoves = role.fencesSessions();",
                                     "logsMoves = role.fencesSessions() && !role.leads();"),
-                            new Edit(PIPELINE, "SessionLifecycle", "forwarder.awaitEarlierWrites(connection);", ""))),
+                            new Edit(MEMBER, "MemberSessions", "responder.awaitEarlierWrites(connection);", ""))),
             entry(
                     Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER,
                     List.of(new Edit(
-                            PIPELINE, "SessionOwners", "return owner == null || owner == learner;", "return true;"))),
+                            MEMBER, "SessionOwners", "return owner == null || owner == learner;", "return true;"))),
             entry(
                     Mutant.READ_BEHIND_A_SYNC_SEES_A_LATER_WRITE,
                     List.of(new Edit(PIPELINE, "ApplyStage", "responses.respondAheadOf(write);", ""))),

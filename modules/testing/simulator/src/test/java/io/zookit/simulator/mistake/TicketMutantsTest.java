@@ -27,7 +27,7 @@ class TicketMutantsTest {
             })
     void eachMutantViolatesItsRule(String rule, String from, String to) {
         EditedServer edited = new EditedServer(
-                getClass().getClassLoader(), List.of(new Edit("pipeline", "IdentityTickets", from, to)));
+                getClass().getClassLoader(), List.of(new Edit("session-moves", "IdentityTickets", from, to)));
         Supplier<List<String>> rules = edited.make(TicketRules.class);
         assertEquals(List.of(rule), rules.get());
     }

@@ -1,8 +1,8 @@
 package io.zookit.simulator.mistake;
 
 import io.zookit.model.Id;
+import io.zookit.moves.IdentityTickets;
 import io.zookit.pipeline.auth.AuthInfo;
-import io.zookit.pipeline.auth.IdentityTickets;
 import io.zookit.session.SessionPasswords;
 import io.zookit.simulator.world.EventQueue;
 import io.zookit.simulator.world.SkewedClock;

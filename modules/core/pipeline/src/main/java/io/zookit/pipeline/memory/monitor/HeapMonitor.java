@@ -58,10 +58,6 @@ public final class HeapMonitor implements TimedTask {
         this.snapshotBytesMax = snapshotBytesMax;
     }
 
-    public MemoryAccount account() {
-        return memory;
-    }
-
     /** Replaces the limits, which must be those of the same heap. */
     public void heap(HeapSettings changed) {
         heap = changed;

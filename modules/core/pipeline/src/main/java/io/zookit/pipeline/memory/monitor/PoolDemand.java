@@ -3,14 +3,14 @@ package io.zookit.pipeline.memory.monitor;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.MemoryBudget;
 import java.util.Collection;
 import java.util.function.LongConsumer;
 
 /**
- * Measures the part of the pool that the data must leave for other uses, and reports it so that the leader lowers the
- * data limit. These uses are ordinary connections with their watches, the history for session moves, and two copies
+ * Measures the part of the pool that the data must leave for other uses, and reports it so that the data limit is lowered. These uses are ordinary connections with their watches, the {@link TxnHistory}, and two copies
  * of the largest listing or value, which reads and snapshots need. Large connections do not count, because
  * one client could then stop all writes; the {@link MemoryShedder} closes them instead.
  *

@@ -3,15 +3,17 @@ package io.zookit.pipeline.stage.accept;
 import io.zookit.model.Id;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
+import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
-import io.zookit.pipeline.limits.GatewayTrust;
+import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.limits.PerAddressConnectionLimiter;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.stage.decode.DecodeStage;
 import io.zookit.pipeline.stage.reply.ReplyStage;
+import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.thread.ConcurrentTaskTracker;
 import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.StateExecutor;
@@ -26,10 +28,8 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ACCEPT stage. Accepts connections within the connection limits, and reports closed connections to the state
  * thread. Runs on transport threads.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  */
 public final class AcceptStage implements ConnectionHandler {
     private final DecodeStage decode;
@@ -54,14 +52,11 @@ public final class AcceptStage implements ConnectionHandler {
 
     private final ConcurrentTaskTracker pluginCalls = new ConcurrentTaskTracker("new connections");
     private final PerAddressConnectionLimiter perAddress;
-    private volatile GatewayTrust gateways;
 
-    /** The number of open connections with a forwarded client, by the address of their gateway. */
-    private final Map<InetAddress, Integer> forwardedCounts = new ConcurrentHashMap<>();
-
-    private final AtomicInteger total = new AtomicInteger();
+    private final ProtocolSelector protocols;
+    private final AtomicInteger total;
+    private final Set<ClientConnection> connections;
     private final AtomicInteger accepts = new AtomicInteger();
-    private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final Queue<ClientConnection> accepted = new ConcurrentLinkedQueue<>();
     private final Queue<ClientConnection> closedConnections = new ConcurrentLinkedQueue<>();
     /**
@@ -70,40 +65,38 @@ public final class AcceptStage implements ConnectionHandler {
      */
     private volatile List<Id> lastIdentities = List.of();
 
+    /** @param total counts the open connections, excluding those that the server has closed */
     public AcceptStage(
+            ServerContext server,
             DecodeStage decode,
             ReplyStage replies,
             StateExecutor executor,
-            List<AuthScheme> schemes,
-            List<IdentityGrant> grants,
-            ServerClock clock,
+            AccessPlugins access,
+            ProtocolSelector protocols,
+            AtomicInteger total,
             PipelineOptions options,
             MemoryAccount memory,
             LimitListener limits) {
+        this.clock = server.clock();
+        this.connections = server.connections();
         this.decode = decode;
         this.replies = replies;
         this.executor = executor;
-        this.schemes = List.copyOf(schemes);
-        this.grants = List.copyOf(grants);
-        this.clock = clock;
+        this.schemes = List.copyOf(access.schemes().values());
+        this.grants = access.grants();
+        this.protocols = protocols;
+        this.total = total;
         this.connectionsMax = options.connectionsMax();
         this.perAddress = new PerAddressConnectionLimiter(options.connectionsPerAddressMax());
-        this.descriptorsMax = options.description().machine().clientDescriptorsMax();
-        this.gateways = options.limits().gateways();
+        this.descriptorsMax = options.machine().clientDescriptorsMax();
         this.memory = memory;
         this.limits = limits;
     }
 
-    /** Replaces the connection limits and the trusted gateways. Closes only the connections of gateways that lose their trust. */
+    /** Replaces the connection limits. No connection is closed. */
     public void reload(PipelineOptions options) {
         connectionsMax = options.connectionsMax();
         perAddress.max(options.connectionsPerAddressMax());
-        gateways = options.limits().gateways();
-        for (ClientConnection client : connections) {
-            if (client.input().admission() instanceof Receiver receiver && receiver.trustRefusal() != null) {
-                replies.disconnect(client);
-            }
-        }
     }
 
     /** Returns the queue of accepted connections that the state thread has not yet processed. */
@@ -116,27 +109,17 @@ public final class AcceptStage implements ConnectionHandler {
         return closedConnections;
     }
 
-    /** Returns all connections. The set can be iterated while connections open and close. */
-    public Set<ClientConnection> connections() {
-        return connections;
-    }
-
     /** Returns the running plugin calls that determine the initial identities of connections, for stall detection. */
     public List<RunningTask> runningPluginCalls() {
         return pluginCalls.runningTasks();
-    }
-
-    /** Returns the number of open connections, excluding those that the server has closed. */
-    public int count() {
-        return total.get();
     }
 
     @Override
     public ByteReceiver opened(Connection connection) {
         InetAddress address = connection.peer().remoteAddress().getAddress();
         boolean counted = perAddress.tryAcquire(address);
-        // A gateway moves many sessions at once. Its connections are counted when they have named their clients.
-        Limit excess = counted || mayBeGateway(connection.peer()) ? admit() : Limit.CONNECTIONS_PER_ADDRESS;
+        // The connections of a proxy are counted when they have named their clients.
+        Limit excess = counted || mayBeProxy(connection.peer()) ? countConnection() : Limit.CONNECTIONS_PER_ADDRESS;
         if (excess != null) {
             if (counted) {
                 perAddress.gone(address, false);
@@ -173,15 +156,12 @@ public final class AcceptStage implements ConnectionHandler {
         executor.runInline();
     }
 
-    /** Certificates are not available yet, so a gateway that is trusted by certificate is recognized by its other connections. */
-    private boolean mayBeGateway(PeerFacts peer) {
-        return !gateways.trusted().isEmpty()
-                && (forwardedCounts.containsKey(peer.remoteAddress().getAddress())
-                        || pluginCalls.during(() -> gateways.trusts(initialIdentities(peer), schemes)));
+    private boolean mayBeProxy(PeerFacts peer) {
+        return protocols.mayBeProxy(peer, () -> pluginCalls.during(() -> initialIdentities(peer)));
     }
 
     /** Counts a new connection. Returns the limit that rejects it, or {@code null} if it is admitted. */
-    private @Nullable Limit admit() {
+    private @Nullable Limit countConnection() {
         boolean tooMany = total.incrementAndGet() > connectionsMax && connectionsMax > 0;
         if (tooMany || !memory.openConnection(descriptorsMax)) {
             total.decrementAndGet();
@@ -216,9 +196,7 @@ public final class AcceptStage implements ConnectionHandler {
         private final CountedConnection placed;
         private final InetAddress address;
         private boolean hasReceived;
-
-        /** The peer's own identities, once it has tried to forward a client. */
-        private volatile @Nullable List<Id> gatewayIdentities;
+        private Runnable closeListener = () -> {};
 
         Receiver(ClientConnection client, CountedConnection placed, InetAddress address) {
             this.client = client;
@@ -249,51 +227,19 @@ public final class AcceptStage implements ConnectionHandler {
         }
 
         @Override
-        public @Nullable String admitDirect() {
+        public @Nullable String admit() {
             return countFor(address);
         }
 
         @Override
-        public @Nullable String admitForwarded(byte[] clientAddress, int port, List<byte[]> certificates) {
-            if (placed.isForwarded()) {
-                return null;
-            }
-            // Set before the check, so that a concurrent reload cannot miss this connection.
-            gatewayIdentities = client.identities();
-            String refusal = trustRefusal();
-            if (refusal != null) {
-                return refusal;
-            }
-            PeerFacts gateway = placed.peer();
-            if (gateways.certificateRequired() && !gateway.certificates().isEmpty() && certificates.isEmpty()) {
-                return refuse(
-                        Limit.GATEWAY_TRUST, "the gateway's client has no certificate, but ssl.clientAuth is need");
-            }
-            PeerFacts peer;
-            try {
-                peer = ForwardedPeer.decode(gateway, clientAddress, port, certificates);
-            } catch (IllegalArgumentException invalid) {
-                return refuse(Limit.GATEWAY_TRUST, "the forwarded client is invalid: " + invalid.getMessage());
-            }
-            refusal = countFor(peer.remoteAddress().getAddress());
+        public @Nullable String admitFor(PeerFacts peer, Runnable whenClosed) {
+            String refusal = countFor(peer.remoteAddress().getAddress());
             if (refusal == null) {
-                placed.forward(peer);
-                forwardedCounts.merge(address, 1, Integer::sum);
+                closeListener = whenClosed;
+                placed.replacePeer(peer);
                 client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
             }
             return refusal;
-        }
-
-        /** Logs and returns a reason if the peer is a gateway that is not trusted. Thread-safe. */
-        @Nullable
-        String trustRefusal() {
-            List<Id> identities = gatewayIdentities;
-            return identities == null || gateways.trusts(identities, schemes)
-                    ? null
-                    : refuse(
-                            Limit.GATEWAY_TRUST,
-                            "the gateway at " + address.getHostAddress()
-                                    + " is not trusted; add its address or certificate to gateway.trusted.N on every member");
         }
 
         private @Nullable String countFor(InetAddress source) {
@@ -323,9 +269,7 @@ public final class AcceptStage implements ConnectionHandler {
             memory.chargeTransport(client.memory(), 0);
             memory.chargeInput(client.memory(), 0);
             placed.gone();
-            if (placed.isForwarded()) {
-                forwardedCounts.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
-            }
+            closeListener.run();
             // In this order, a role change finds the connection in at least one of the two.
             closedConnections.add(client);
             connections.remove(client);

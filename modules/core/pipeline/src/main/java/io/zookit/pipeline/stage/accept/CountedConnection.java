@@ -13,7 +13,7 @@ final class CountedConnection implements Connection {
     private final Connection transport;
     private final PerAddressConnectionLimiter perAddress;
     private final AtomicInteger total;
-    private volatile @Nullable PeerFacts forwarded;
+    private volatile @Nullable PeerFacts replacement;
 
     // Guarded by this.
     private @Nullable InetAddress counted;
@@ -50,13 +50,9 @@ final class CountedConnection implements Connection {
         return true;
     }
 
-    /** Makes {@link #peer} return the client of a gateway. */
-    void forward(PeerFacts client) {
-        forwarded = client;
-    }
-
-    boolean isForwarded() {
-        return forwarded != null;
+    /** Makes {@link #peer} return the client of a proxy. */
+    void replacePeer(PeerFacts client) {
+        replacement = client;
     }
 
     /** Records that the connection is fully closed. */
@@ -79,7 +75,7 @@ final class CountedConnection implements Connection {
 
     @Override
     public PeerFacts peer() {
-        PeerFacts client = forwarded;
+        PeerFacts client = replacement;
         return client == null ? transport.peer() : client;
     }
 

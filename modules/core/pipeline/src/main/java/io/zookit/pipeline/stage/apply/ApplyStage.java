@@ -10,18 +10,14 @@ import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.Caller;
 import io.zookit.operation.EventAccess;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.digest.DigestLog;
-import io.zookit.pipeline.session.SessionLifecycle;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
-import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;
 import io.zookit.tree.TreeListener;
 import io.zookit.watch.WatchEventType;
 import io.zookit.watch.WatchTable;
-import io.zookit.wire.LoggedTxn;
 import java.util.List;
 
 /**
@@ -35,39 +31,40 @@ public final class ApplyStage {
     private static final int CLOCK_INTERVAL = 16;
 
     private final ReplicaState state;
-    private final ServerRole role;
     private final ServerClock clock;
     private final Statistics statistics;
     private final OutstandingProposals proposals;
     private final ResponseSequencer responses;
-    private final SessionLifecycle sessions;
+    private final Listener listener;
     private final WatchTrigger trigger;
     private final DigestLog digests;
     private final AuditLog audit;
+
+    /** Receives each transaction after it has changed the tree, and before its response is written. */
+    @FunctionalInterface
+    public interface Listener {
+        /** @param wallMillis when the server began to apply the batch of this transaction */
+        void applied(InFlight write, long wallMillis);
+    }
 
     public ApplyStage(
             ServerContext server,
             OutstandingProposals proposals,
             ResponseSequencer responses,
-            SessionLifecycle sessions,
+            Listener listener,
             EventAccess access,
             DigestLog digests,
             AuditLog audit) {
         this.state = server.state();
-        this.role = server.role();
+
         this.clock = server.clock();
         this.statistics = server.statistics();
         this.proposals = proposals;
         this.responses = responses;
-        this.sessions = sessions;
+        this.listener = listener;
         this.trigger = new WatchTrigger(state.watches(), access, statistics);
         this.digests = digests;
         this.audit = audit;
-    }
-
-    /** Returns the history of tree digests. */
-    public DigestLog digests() {
-        return digests;
     }
 
     /** Applies all proposed transactions up to and including the given zxid. */
@@ -90,10 +87,7 @@ public final class ApplyStage {
         boolean stopped = false;
         InFlight next;
         for (int count = 1; !stopped && (next = proposals.pollCommitted(committed)) != null; count++) {
-            apply(next);
-            if (!role.isStandalone()) {
-                statistics.propagated(wallMillis - next.header().timeMillis(), role.leads());
-            }
+            apply(next, wallMillis);
             boolean mayBeLarge = next.txn() instanceof Txn.Multi || next.txn() instanceof Txn.CloseSession;
             stopped = (mayBeLarge || count % CLOCK_INTERVAL == 0)
                     && clock.monotonicNanos() >= endNanos
@@ -104,7 +98,7 @@ public final class ApplyStage {
         return stopped;
     }
 
-    private void apply(InFlight write) {
+    private void apply(InFlight write, long wallMillis) {
         TxnHeader header = write.header();
         Txn txn = write.txn();
         responses.respondAheadOf(write);
@@ -116,14 +110,8 @@ public final class ApplyStage {
         write.outcome(state.pending().apply(header, txn, trigger));
         state.history().applied(header, txn, write.recordBytes(), write.outcome());
         statistics.countWritten(txn);
-        if (digests.keeps(header.zxid())) {
-            digests.add(header.zxid(), state.tree().digest());
-        }
-        LoggedTxn.Digest recorded = write.leaderDigest();
-        if (recorded != null) {
-            digests.compare(header.zxid(), recorded, state.tree().digest());
-        }
-        sessions.applied(header, txn, write.connection());
+        digests.applied(header.zxid(), state.tree());
+        listener.applied(write, wallMillis);
         if (write.connection() != null) {
             responses.release(write.connection());
         }

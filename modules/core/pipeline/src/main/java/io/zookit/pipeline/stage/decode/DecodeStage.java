@@ -11,10 +11,9 @@ import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteOperation;
-import io.zookit.pipeline.auth.IdentityTickets;
-import io.zookit.pipeline.connection.Admission;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
+import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.schedule.RequestEvent;
 import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
@@ -23,10 +22,9 @@ import io.zookit.session.SessionPasswords;
 import io.zookit.spi.ServerClock;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.RelayConnect;
-import io.zookit.wire.RelayNotice;
 import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +56,7 @@ public final class DecodeStage {
     private final RingBuffer<RequestEvent> ring;
     private final Operations operations;
     private final FourLetterCommands commands;
+    private final ProtocolSelector protocols;
     private final AuthenticateStage authenticate;
     private final ServerRole role;
     private final ServerClock clock;
@@ -71,6 +70,8 @@ public final class DecodeStage {
             RingBuffer<RequestEvent> ring,
             Operations operations,
             FourLetterCommands commands,
+            ProtocolSelector protocols,
+            LargeWriteGate largeWrites,
             AuthenticateStage authenticate,
             ServerRole role,
             ServerClock clock,
@@ -80,18 +81,14 @@ public final class DecodeStage {
         this.ring = ring;
         this.operations = operations;
         this.commands = commands;
+        this.protocols = protocols;
         this.authenticate = authenticate;
         this.role = role;
         this.clock = clock;
         this.limits = limits;
         this.frameBytesMax = frameBytesMax;
         this.memory = memory;
-        this.paused = new PausedConnections(memory);
-    }
-
-    /** Returns the registry of four-letter commands. */
-    public FourLetterCommands commands() {
-        return commands;
+        this.paused = new PausedConnections(memory, largeWrites);
     }
 
     /**
@@ -144,9 +141,9 @@ public final class DecodeStage {
                 return !needsReservation
                         || bytes.isDirect()
                         || bytes.remaining() < LENGTH_BYTES + HEADER_BYTES
-                        || hasPermit(connection, bytes, length);
+                        || passesGate(connection, bytes, length);
             }
-            if (!hasMemory(connection, length) || (needsReservation && !hasPermit(connection, bytes, length))) {
+            if (!hasMemory(connection, length) || (needsReservation && !passesGate(connection, bytes, length))) {
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
@@ -223,21 +220,16 @@ public final class DecodeStage {
         return refuse(connection, "a request of " + length + " bytes");
     }
 
-    /** Returns whether a frame has the {@link LargeWritePermit}, or needs none. Otherwise pauses or closes its connection. */
-    private boolean hasPermit(ClientConnection connection, ByteBuffer bytes, int length) {
-        boolean needsPermit = !role.isStandalone()
-                && memory.isLargeWrite(length)
-                && connection.input().phase() != Phase.NEW
-                && operations.find(opcode(bytes)) instanceof WriteOperation;
-        // The writes ahead of this one may have used up the free memory.
-        return !needsPermit
-                || (paused.largeWrites().admits(connection, length, bytes.remaining() < LENGTH_BYTES + length)
-                        && fits(
-                                connection,
-                                length,
-                                Math.min(
-                                        memory.frameBytesMax(),
-                                        paused.largeWrites().leaderBytesMax())));
+    /** Returns whether a frame has passed the {@link LargeWriteGate}, or need not. Otherwise pauses or closes its connection. */
+    private boolean passesGate(ClientConnection connection, ByteBuffer bytes, int length) {
+        if (!memory.isLargeWrite(length)
+                || connection.input().phase() == Phase.NEW
+                || !(operations.find(opcode(bytes)) instanceof WriteOperation)) {
+            return true;
+        }
+        OptionalLong bytesMax =
+                paused.largeWrites().admit(connection, length, bytes.remaining() < LENGTH_BYTES + length);
+        return bytesMax.isPresent() && fits(connection, length, bytesMax.getAsLong());
     }
 
     private static int opcode(ByteBuffer frame) {
@@ -295,55 +287,25 @@ public final class DecodeStage {
     }
 
     private boolean connect(ClientConnection connection, ByteBuffer payload) {
-        ConnectRequest request;
+        ProtocolSelector.Selection selection;
         try {
             JuteReader reader = new JuteReader(payload);
-            request = ConnectRequest.read(reader);
-            if (RelayConnect.isPrefix(request)) {
-                RelayConnect relay = RelayConnect.read(reader);
-                connection.input().relay(relay);
-                request = relay.connect();
-            }
+            selection = protocols.select(connection, ConnectRequest.read(reader), reader);
         } catch (WireFormatException malformed) {
             refuse(connection, malformed.getMessage() + " in a connect request");
             return true;
         }
-        // Reading pauses until the state thread has handled the connect request and resumes the connection.
-        connection.input().phase(Phase.CONNECTING);
-        ConnectRequest bounded = withoutLongPassword(request);
-        if (!admit(connection, bounded)) {
+        if (selection.refusal() != null) {
+            refuse(connection, selection.refusal());
             return true;
         }
-        if (publish(event -> event.connect(connection, bounded))) {
+        // Reading pauses until the state thread has handled the connect request and resumes the connection.
+        connection.input().phase(Phase.CONNECTING);
+        if (publish(event -> event.connect(connection, withoutLongPassword(selection.request())))) {
             return true;
         }
         connection.input().phase(Phase.NEW);
         return false;
-    }
-
-    /** Admits the peer, or the client that it forwards. Otherwise closes the connection and returns false. */
-    private boolean admit(ClientConnection connection, ConnectRequest request) {
-        RelayConnect relay = connection.input().relay();
-        RelayConnect.ForwardedClient client = relay == null ? null : relay.client();
-        Admission admission = connection.input().admission();
-        String refusal = client == null
-                ? admission.admitDirect()
-                : admission.admitForwarded(client.address(), client.port(), client.certificates());
-        if (relay != null) {
-            // The frame is not charged, so only its small parts are kept.
-            connection
-                    .input()
-                    .relay(new RelayConnect(request, relay.heartbeatMillis(), null, relay.ticket(), relay.move()));
-            if (relay.ticket().length > IdentityTickets.BYTES_MAX) {
-                refusal = "the ticket is too long";
-            }
-            if (refusal != null) {
-                // Another member may accept a session that is moving.
-                RelayNotice.Kind kind = relay.move() == null ? RelayNotice.Kind.CLOSE : RelayNotice.Kind.LEAVE;
-                connection.transport().send(RelayNotice.refusal(kind, refusal));
-            }
-        }
-        return refusal == null || refuse(connection, refusal);
     }
 
     /** Drops a password that is too long to match, because a connect request is not charged while it waits. */
@@ -372,9 +334,10 @@ public final class DecodeStage {
             return true;
         }
         Operation<?> operation = operation(connection, code, payload.limit());
+        // A request keeps its bytes if another server may have to execute it.
         Request request = operation == null
                 ? Request.unknown(xid, connection.input().readNanos())
-                : Request.decode(operation, xid, payload, connection.input().readNanos(), role.mayForward());
+                : Request.decode(operation, xid, payload, connection.input().readNanos(), !role.isStandalone());
         if (!memory.fitsDecoded(request.frameBytes(), request.heapBytes() - request.frameBytes())) {
             limits.exceeded(
                     Limit.FRAME_BYTES,

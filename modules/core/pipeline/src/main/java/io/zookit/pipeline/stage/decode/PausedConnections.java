@@ -39,12 +39,13 @@ public final class PausedConnections {
     private final FrameReservations largeFrames;
     private final FrameReservations hugeFrames;
     private final List<FrameReservations> allFrames;
-    private final LargeWriteQueue largeWrites = new LargeWriteQueue();
+    private final LargeWriteGate largeWrites;
 
     private boolean starving;
 
-    public PausedConnections(MemoryAccount memory) {
+    public PausedConnections(MemoryAccount memory, LargeWriteGate largeWrites) {
         this.memory = memory;
+        this.largeWrites = largeWrites;
         this.mediumFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
         this.largeFrames = new FrameReservations(memory::arrivingBytesMax);
         this.hugeFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
@@ -59,7 +60,7 @@ public final class PausedConnections {
         return length <= LARGE_FRAME_BYTES ? largeFrames : hugeFrames;
     }
 
-    LargeWriteQueue largeWrites() {
+    LargeWriteGate largeWrites() {
         return largeWrites;
     }
 
@@ -85,7 +86,7 @@ public final class PausedConnections {
         resumeAll(withoutSlot);
         resumeAll(withSomeSlots);
         if (anyWaitsForFrame()) {
-            allFrames.forEach(frames -> frames.admitWaiting().forEach(PausedConnections::resume));
+            allFrames.forEach(frames -> frames.admitWaiting().forEach(ClientConnection::resumeReading));
         }
         starving = false;
         if (!withoutMemory.isEmpty()) {
@@ -95,7 +96,7 @@ public final class PausedConnections {
 
     private static void resumeAll(Queue<ClientConnection> paused) {
         for (int left = paused.size(); left > 0; left--) {
-            resume(paused.remove());
+            paused.remove().resumeReading();
         }
     }
 
@@ -110,17 +111,12 @@ public final class PausedConnections {
                     || memory.admitsRequest(own, next.length(), promisedBytes + own.requestBytes() / 2)) {
                 promisedBytes += next.length();
                 waiters.remove();
-                resume(next.connection());
+                next.connection().resumeReading();
             } else {
                 waits |= own.requestBytes() == 0;
             }
         }
         starving = waits && promisedBytes == 0;
-    }
-
-    static void resume(ClientConnection paused) {
-        paused.input().paused(false);
-        paused.transport().resumeReading();
     }
 
     /** Returns whether a connection that holds no request memory waits for some, and none was resumed last time. */

@@ -15,8 +15,6 @@ import org.slf4j.LoggerFactory;
  * <p>If the log has its own volume, each volume has the floor, and is charged only for its own files. The log then
  * cannot use up the space for the next snapshot, so the floor does not grow with the data.
  *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
- *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class DiskSpaceMonitor {

@@ -13,6 +13,9 @@ public final class LogEvent {
     private byte @Nullable [] record;
     private @Nullable Runnable work;
 
+    /** Creates an empty slot. */
+    public LogEvent() {}
+
     /** Stores a record that has its own array. */
     void set(long zxid, byte[] record) {
         set(zxid, 0, record.length);

@@ -21,7 +21,7 @@ import java.util.List;
  * The consensus thread waits until a slot is free or the server stops. Neither thread blocks inside the Disruptor,
  * where it would wait forever if the log thread had failed.
  *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work. <em>Proposal credits</em> limit the number
+ * <p><em>Proposal credits</em> limit the number
  * of outstanding writes: each write holds one credit until it is applied.
  */
 public final class LogQueue {

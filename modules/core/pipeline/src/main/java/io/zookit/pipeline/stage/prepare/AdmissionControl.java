@@ -8,7 +8,6 @@ import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.operation.Refusal;
 import io.zookit.operation.Request;
-import io.zookit.operation.WatchReplay;
 import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.Limits;
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * for too long, if it needs disk space that is not available, or if it exceeds a rate limit. A request rejected here
  * creates no transaction.
  *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
- *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class AdmissionControl {
@@ -37,7 +34,7 @@ public final class AdmissionControl {
     private final boolean drops;
     private ErrorCode capacityError;
     private final DiskSpaceMonitor diskSpace;
-    private final boolean inEnsemble;
+    private final boolean hasOtherServers;
     private final LimitListener listener;
     private final RateLimits rates;
     private final ReplyStage replies;
@@ -45,12 +42,12 @@ public final class AdmissionControl {
     /**
      * Creates the admission control.
      *
-     * @param inEnsemble whether the server is in an ensemble, so that clients can write through another server
+     * @param hasOtherServers whether clients can write through another server
      */
     public AdmissionControl(
             Limits limits,
             DiskSpaceMonitor diskSpace,
-            boolean inEnsemble,
+            boolean hasOtherServers,
             LimitListener listener,
             RateLimits rates,
             ReplyStage replies) {
@@ -60,7 +57,7 @@ public final class AdmissionControl {
         this.drops = staleness.drops();
         this.capacityError = limits.capacityError();
         this.diskSpace = diskSpace;
-        this.inEnsemble = inEnsemble;
+        this.hasOtherServers = hasOtherServers;
         this.listener = listener;
         this.rates = rates;
         this.replies = replies;
@@ -86,7 +83,9 @@ public final class AdmissionControl {
      */
     @Nullable
     public Request admit(ClientConnection connection, Request request, long nowNanos) {
-        if (needsAuthentication(connection) && !mayPrecedeLogin(connection, request)) {
+        if (needsAuthentication(connection)
+                && request.code() != OpCode.SASL
+                && !connection.protocol().mayPrecedeLogin(request)) {
             rejectUnauthenticated(connection, request);
             return null;
         }
@@ -123,11 +122,6 @@ public final class AdmissionControl {
             }
         }
         return true;
-    }
-
-    /** A gateway may move a session to the member that a Kerberos login names, and must end that move's replay first. */
-    private static boolean mayPrecedeLogin(ClientConnection connection, Request request) {
-        return request.code() == OpCode.SASL || (connection.isReplaying() && WatchReplay.isEndMarker(request));
     }
 
     /** Rejects an unauthenticated client as ZooKeeper does: responds with zxid 0 and closes the connection. */
@@ -169,7 +163,7 @@ public final class AdmissionControl {
      */
     private Refusal diskFull(ClientConnection connection, WriteRequest<?> write) {
         Session<ClientConnection> session = connection.session();
-        boolean canMove = inEnsemble && session != null && !session.isLocal();
+        boolean canMove = hasOtherServers && session != null && !session.isLocal();
         Refusal refusal = connection.isZookitClient()
                 ? new Refusal(write.code(), CapacityError.RETRIED)
                 : write.growthRefusal(capacityError);

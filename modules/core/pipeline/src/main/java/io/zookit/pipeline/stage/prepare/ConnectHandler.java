@@ -3,7 +3,7 @@ package io.zookit.pipeline.stage.prepare;
 import io.zookit.operation.DataLimit;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
-import io.zookit.pipeline.session.SessionLifecycle;
+import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ReplicaState;
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this server accepts a connect request, and passes it on to {@link SessionLifecycle}.
+ * Decides whether this server accepts a connect request, and passes it on to {@link SessionRoute}.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -25,7 +25,7 @@ public final class ConnectHandler {
     private final ServerContext server;
     private final ReplicaState state;
     private final ServerRole role;
-    private final SessionLifecycle sessions;
+    private final SessionRoute sessions;
     private final ReplyStage replies;
     private final ConnectRateLimiter rateLimiter;
     private final DataLimit dataLimit;
@@ -33,7 +33,7 @@ public final class ConnectHandler {
 
     public ConnectHandler(
             ServerContext server,
-            SessionLifecycle sessions,
+            SessionRoute sessions,
             ReplyStage replies,
             ConnectRateLimiter rateLimiter,
             DataLimit dataLimit,
@@ -55,9 +55,11 @@ public final class ConnectHandler {
             // connection now would never be detached.
             return;
         }
+        if (!connection.protocol().negotiate(connection, request)) {
+            return;
+        }
         server.statistics().countConnectRequest();
-        connection.negotiate(request);
-        if (!serves(request, connection.isAdministrative())) {
+        if (!sessions.accepts(connection, request)) {
             replies.close(connection);
             return;
         }
@@ -87,19 +89,5 @@ public final class ConnectHandler {
         } else {
             replies.close(connection);
         }
-    }
-
-    /** Returns whether the server accepts this kind of client in its current role. */
-    private boolean serves(ConnectRequest request, boolean administrative) {
-        if (role.isDraining() && !administrative) {
-            return false;
-        }
-        if (!role.serves()) {
-            return role.readsOnly() && request.readOnly();
-        }
-        return administrative
-                || role.isStandalone()
-                || !role.leads()
-                || options.ensemble().leaderServes();
     }
 }

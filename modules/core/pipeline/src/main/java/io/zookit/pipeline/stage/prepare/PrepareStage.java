@@ -1,7 +1,5 @@
 package io.zookit.pipeline.stage.prepare;
 
-import io.zookit.operation.Limit;
-import io.zookit.operation.LimitListener;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
@@ -9,13 +7,10 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.connection.RequestQueue.Authentication;
-import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.schedule.RequestScheduler;
-import io.zookit.pipeline.session.RelayTickets;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.wire.ConnectRequest;
-import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,35 +25,27 @@ public final class PrepareStage implements RequestScheduler.Starter {
 
     private final StartConditions conditions;
     private final ConnectHandler connects;
-    private final RelayTickets tickets;
     private final RequestRouter router;
     private final ResponseSequencer responses;
     private final ReplyStage replies;
-    private final MemoryAccount memory;
-    private final LimitListener limits;
 
     public PrepareStage(
             StartConditions conditions,
             ConnectHandler connects,
-            RelayTickets tickets,
             RequestRouter router,
             ResponseSequencer responses,
-            ReplyStage replies,
-            MemoryAccount memory,
-            LimitListener limits) {
+            ReplyStage replies) {
         this.conditions = conditions;
         this.connects = connects;
-        this.tickets = tickets;
+
         this.router = router;
         this.responses = responses;
         this.replies = replies;
-        this.memory = memory;
-        this.limits = limits;
     }
 
     @Override
-    public void wakeAfterElection() {
-        conditions.wakeAfterElection();
+    public void wakeHeld() {
+        conditions.wakeHeld();
     }
 
     @Override
@@ -73,12 +60,12 @@ public final class PrepareStage implements RequestScheduler.Starter {
         if (queue.isEmpty() || !conditions.mayStart(connection)) {
             Authentication waiting = queue.authentication();
             if (waiting != null && !connection.isClosed()) {
-                chargeIdentities(connection, waiting.verdict().identityBytes());
+                replies.chargeIdentities(connection, waiting.verdict().identityBytes());
             }
             return false;
         }
         Request request = queue.first();
-        ConnectRequest connect = queue.connect();
+        ConnectRequest connect = request == null ? queue.takeConnect() : null;
         if (request != null && mustReauthenticate(connection)) {
             // The protocol cannot request credentials, but every client resends them after a reconnect.
             LOG.info(
@@ -88,13 +75,9 @@ public final class PrepareStage implements RequestScheduler.Starter {
         } else if (request != null) {
             start(connection, request);
         } else if (connect != null) {
-            queue.connect(null);
-            if (tickets.redeem(connection) && chargeIdentities(connection, 0)) {
-                connects.connect(connection, connect);
-            }
+            connects.connect(connection, connect);
         } else {
-            Authentication result = Objects.requireNonNull(queue.authentication(), "authentication");
-            queue.authentication(null);
+            Authentication result = queue.takeAuthentication();
             if (!connection.isClosed() && !connection.isAbandoned()) {
                 authenticated(connection, result);
             }
@@ -130,31 +113,18 @@ public final class PrepareStage implements RequestScheduler.Starter {
             replies.deny(connection, result.xid(), result.saslRequest());
             return;
         }
-        if (!chargeIdentities(connection, 0)) {
+        if (!replies.chargeIdentities(connection, 0)) {
             return;
         }
-        tickets.authenticated(connection);
+        connection.protocol().authenticated();
         if (result.saslRequest()) {
             Request request = Request.sasl(
                     result.xid(), verdict.token(), connection.input().readNanos());
             responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
-        } else {
+        } else if (!connection.isClosed()) {
             long renewalKey = connection.acceptsRenewalKeys() ? verdict.renewalKey() : 0;
-            replies.reply(connection, result.xid(), renewalKey, verdict::writeToken);
+            replies.end(connection, verdict.writeToken(replies.begin(connection, result.xid(), renewalKey)));
         }
         connection.acceptRequests();
-    }
-
-    /** Charges the current and the pending identities of a connection. Closes it and returns false if they do not fit. */
-    private boolean chargeIdentities(ClientConnection connection, long pendingBytes) {
-        if (memory.chargeIdentities(connection.memory(), connection.authenticatedBytes() + pendingBytes)) {
-            return true;
-        }
-        // A denial would make the client end its session, although another server may have the memory.
-        limits.exceeded(
-                Limit.CLIENT_MEMORY,
-                () -> connection.peer().remoteAddress() + " closed: its identities do not fit into memory");
-        replies.unread().abort(connection);
-        return false;
     }
 }

@@ -12,14 +12,15 @@ import io.zookit.pipeline.connection.RequestQueue;
 import io.zookit.pipeline.connection.RequestQueue.Authentication;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
+import io.zookit.pipeline.stage.reply.ReadExecutor;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.spi.ServerClock;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Decides whether the oldest entry of a connection's {@link RequestQueue} can start. If it cannot, only that
@@ -28,8 +29,8 @@ import java.util.function.Predicate;
  * <table>
  * <caption>What an entry waits for</caption>
  * <tr><th>entry<th>waits for<th>woken by
- * <tr><td>any<td>the end of an election<td>this class
- * <tr><td>request, authentication<td>a lease<td>{@code SessionLeases}
+ * <tr><td>any<td>the {@link WriteRoute}<td>this class
+ * <tr><td>request, authentication<td>a lease<td>the {@link SessionRoute}
  * <tr><td>request<td>its client to read earlier output<td>{@code SlowClients}
  * <tr><td>write, connect request<td>a proposal credit<td>this class
  * <tr><td>read, authentication<td>the earlier requests of its connection<td>{@link ResponseSequencer}
@@ -48,44 +49,39 @@ public final class StartConditions {
     private final RunQueue runQueue;
     private final OutstandingProposals proposals;
     private final SessionTracker sessions;
-    private final ResponseSequencer responses;
+    private final ReadExecutor reads;
     private final OutboundBufferTracker unread;
     private final MemoryAccount memory;
     private final ServerClock clock;
     private final LimitListener limits;
-    private final Predicate<ClientConnection> waitsForLeader;
+    private final WriteRoute route;
 
     // In order of arrival. A connection may still be listed after it has continued for another reason.
-    private final Set<ClientConnection> awaitingLeader = new LinkedHashSet<>();
+    private final Set<ClientConnection> awaitingRoute = new LinkedHashSet<>();
     private final Set<ClientConnection> awaitingCredit = new LinkedHashSet<>();
     private final Set<ClientConnection> awaitingSpareCredit = new LinkedHashSet<>();
     private final Set<ClientConnection> awaitingMemory = new LinkedHashSet<>();
     private long memoryGrants;
 
-    /**
-     * Creates the conditions.
-     *
-     * @param waitsForLeader whether the requests of a connection must stay queued until an election ends
-     */
     public StartConditions(
             RunQueue runQueue,
             OutstandingProposals proposals,
             SessionTracker sessions,
-            ResponseSequencer responses,
+            ReadExecutor reads,
             OutboundBufferTracker unread,
             MemoryAccount memory,
             ServerClock clock,
             LimitListener limits,
-            Predicate<ClientConnection> waitsForLeader) {
+            WriteRoute route) {
         this.runQueue = runQueue;
         this.proposals = proposals;
         this.sessions = sessions;
-        this.responses = responses;
+        this.reads = reads;
         this.unread = unread;
         this.memory = memory;
         this.clock = clock;
         this.limits = limits;
-        this.waitsForLeader = waitsForLeader;
+        this.route = route;
     }
 
     /** Returns whether the oldest entry of a connection can start. The connection must have an entry. */
@@ -99,8 +95,8 @@ public final class StartConditions {
             // The writes of a closed connection are still executed, but nothing gets a response.
             return !(request instanceof WriteRequest<?>) || hasCredit(connection);
         }
-        if (waitsForLeader.test(connection)) {
-            awaitingLeader.add(connection);
+        if (route.holdsRequests(connection)) {
+            awaitingRoute.add(connection);
             return false;
         }
         if (request != null) {
@@ -155,7 +151,7 @@ public final class StartConditions {
         if (read.isSimple() && !memory.isOutputFull()) {
             return true;
         }
-        connection.queue().responseBytes(responses.expectedBytes(connection, read));
+        connection.queue().responseBytes(reads.expectedBytes(connection, read));
         if (responseFits(connection)) {
             return true;
         }
@@ -182,7 +178,7 @@ public final class StartConditions {
             return false;
         }
         long startNanos = read.isSimple() ? 0 : clock.monotonicNanos();
-        long bytes = responses.expectedBytes(connection, read);
+        long bytes = reads.expectedBytes(connection, read);
         if (!read.isSimple() && clock.monotonicNanos() - startNanos > ESTIMATE_NANOS_MAX) {
             queue.markFirstExpensive();
             return false;
@@ -195,14 +191,14 @@ public final class StartConditions {
         return connection.reservedBytes() + bytes <= RESERVED_BYTES_MAX && !memory.isOutputFull();
     }
 
-    /** Wakes the connections that no longer wait for an election. Call once in each cycle. */
-    public void wakeAfterElection() {
-        if (awaitingLeader.isEmpty()) {
+    /** Wakes the connections that the route no longer holds. Call once in each cycle. */
+    public void wakeHeld() {
+        if (awaitingRoute.isEmpty()) {
             return;
         }
-        for (Iterator<ClientConnection> waiting = awaitingLeader.iterator(); waiting.hasNext(); ) {
+        for (Iterator<ClientConnection> waiting = awaitingRoute.iterator(); waiting.hasNext(); ) {
             ClientConnection next = waiting.next();
-            if (!waitsForLeader.test(next)) {
+            if (!route.holdsRequests(next)) {
                 waiting.remove();
                 runQueue.wake(next);
             }
@@ -243,7 +239,7 @@ public final class StartConditions {
 
     /** Removes a closed connection. */
     public void remove(ClientConnection closed) {
-        awaitingLeader.remove(closed);
+        awaitingRoute.remove(closed);
         awaitingCredit.remove(closed);
         awaitingSpareCredit.remove(closed);
         awaitingMemory.remove(closed);

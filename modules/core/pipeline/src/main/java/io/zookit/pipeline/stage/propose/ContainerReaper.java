@@ -19,7 +19,7 @@ import java.util.List;
  * znodes per cycle. Each deletion is a transaction initiated by the server, and deletions are rate-limited so that they
  * do not slow down clients.
  *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work. <em>Proposal credits</em> limit the number
+ * <p><em>Proposal credits</em> limit the number
  * of outstanding writes: each write holds one credit until it is applied.
  *
  * <p>Not thread-safe; used only by the state thread.

@@ -4,7 +4,6 @@ import io.zookit.model.Check;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
-import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryAccount.Priority;
@@ -16,6 +15,7 @@ import io.zookit.pipeline.state.TxnBytes;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,9 +83,9 @@ public final class OutstandingProposals {
         return (!paused && proposed.size() + forwarded < limit && hasMemory(priority)) || !role.serves();
     }
 
-    /** Returns the number of credits that the leader may give to learners in one cycle: half of the unused ones. */
-    public int creditsForLearners() {
-        return (requestCreditsMax - proposed.size() - forwarded + 1) / 2;
+    /** Returns the number of credits that requests have left unused. */
+    public int unusedCredits() {
+        return requestCreditsMax - proposed.size() - forwarded;
     }
 
     /**
@@ -159,7 +159,7 @@ public final class OutstandingProposals {
      *
      * @param recordBytes the size of its log record
      */
-    public void add(InFlight write, int recordBytes) {
+    public void addProposed(InFlight write, int recordBytes) {
         int ephemerals = write.txn() instanceof Txn.CloseSession close && close.paths() != null && role.leads()
                 ? close.paths().size()
                 : 0;
@@ -170,9 +170,9 @@ public final class OutstandingProposals {
      * Registers a transaction that the leader has proposed. Such a transaction cannot be refused, so only its log record
      * is kept if memory is short.
      */
-    public void add(InFlight write, byte[] record) {
+    public void addReceived(InFlight write, byte[] record) {
         if (memory.admitsProposal(Priority.PIPELINED)) {
-            add(write, record.length);
+            addProposed(write, record.length);
         } else {
             write.compact(record);
             add(write, record.length, record.length);
@@ -209,28 +209,16 @@ public final class OutstandingProposals {
      * kept because they may still be committed.
      *
      * @param loggedZxid the newest zxid that was sent to the log
+     * @param discarded receives each discarded proposal, newest first
      */
-    public void endEpoch(long loggedZxid) {
+    public void endEpoch(long loggedZxid, Consumer<InFlight> discarded) {
         while (!proposed.isEmpty() && proposed.getLast().readyZxid() > loggedZxid) {
             InFlight write = proposed.removeLast();
             memory.chargeProposal(-write.heapBytes());
-            lose(write);
+            discarded.accept(write);
         }
         lastZxid = loggedZxid;
         state.pending().clear();
-    }
-
-    /**
-     * Turns a discarded proposal back into a write that awaits its transaction, as if it had been forwarded to a
-     * leader.
-     */
-    private void lose(InFlight write) {
-        write.markUndecided();
-        ClientConnection connection = write.connection();
-        if (connection != null) {
-            connection.forwardedWrites().addFirst(write);
-            forwarded++;
-        }
     }
 
     /** Resets the queue after a state reload, when no proposal is outstanding. */

@@ -94,7 +94,7 @@ public final class ProposeStage {
         boolean hasDigest = digest && !(txn instanceof Txn.Rejected) && !pending.hasDeferredClose();
         TxnCodec.write(record, header, txn, hasDigest ? pending.digest() : null);
         InFlight write = InFlight.write(connection, request, header, txn);
-        proposals.add(write, record.size());
+        proposals.addProposed(write, record.size());
         if (connection != null) {
             connection.waiting().add(write);
         }

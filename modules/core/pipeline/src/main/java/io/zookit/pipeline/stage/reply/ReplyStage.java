@@ -5,17 +5,16 @@ import io.zookit.monitoring.Statistics;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.connection.ConnectionOutput;
+import io.zookit.pipeline.connection.ConnectionProtocol;
 import io.zookit.pipeline.connection.EventFrame;
-import io.zookit.pipeline.connection.MoveRefusal;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.ConnectResponse;
 import io.zookit.wire.JuteWriter;
-import io.zookit.wire.RelayNotice;
 import io.zookit.wire.ReplyHeader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The REPLY stage. Buffers the responses and watch events of each connection in one stream, and passes the buffer to
  * the transport once, at the end of the cycle. It flushes earlier when many connections have output, to bound memory.
- *
- * <p>A <em>cycle</em> is one pass of the state thread over its pending work.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -60,7 +57,11 @@ public final class ReplyStage implements ConnectionOutput {
      */
     private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
 
+    // The response that has begun.
     private @Nullable ClientConnection replying;
+    private int replyFrame;
+    private int replyXid;
+    private long replyZxid;
 
     /**
      * Creates the stage.
@@ -81,36 +82,33 @@ public final class ReplyStage implements ConnectionOutput {
         return unread;
     }
 
-    /** Writes the body of a response and returns its error code. The body is discarded unless the code is OK. */
-    @FunctionalInterface
-    public interface Body {
-        ErrorCode write(JuteWriter writer);
-    }
-
     /**
-     * Writes a response.
+     * Begins a response. The caller writes its body, and then calls {@link #end}.
      *
      * @param zxid the zxid for the response header
-     * @param body writes the body and determines the error code
      */
-    public void reply(ClientConnection connection, int xid, long zxid, Body body) {
-        if (connection.isClosed()) {
-            return;
-        }
+    public JuteWriter begin(ClientConnection connection, int xid, long zxid) {
         JuteWriter writer = output(connection);
-        int frame = writer.beginFrame();
-        ReplyHeader.write(writer, xid, zxid, ErrorCode.OK);
         replying = connection;
-        ErrorCode error = body.write(writer);
+        replyFrame = writer.beginFrame();
+        replyXid = xid;
+        replyZxid = zxid;
+        ReplyHeader.write(writer, xid, zxid, ErrorCode.OK);
+        return writer;
+    }
+
+    /** Completes a response. Its body is discarded unless the result is OK. */
+    public void end(ClientConnection connection, ErrorCode result) {
+        JuteWriter writer = Objects.requireNonNull(connection.output(), "no response has begun");
         replying = null;
-        if (error != ErrorCode.OK) {
-            writer.truncate(frame);
+        if (result != ErrorCode.OK) {
+            writer.truncate(replyFrame);
             writer.beginFrame();
-            ReplyHeader.write(writer, xid, zxid, error);
+            ReplyHeader.write(writer, replyXid, replyZxid, result);
         }
-        statistics.countReply(writer.endFrame(frame));
+        statistics.countReply(writer.endFrame(replyFrame));
         if (eventsBeforeReply.size() > 0) {
-            writer.insert(frame, eventsBeforeReply);
+            writer.insert(replyFrame, eventsBeforeReply);
             eventsBeforeReply.clear();
             if (eventsBeforeReply.capacity() > WRITER_BYTES_KEPT) {
                 eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
@@ -121,7 +119,10 @@ public final class ReplyStage implements ConnectionOutput {
 
     /** Writes a response without a body. */
     public void reply(ClientConnection connection, int xid, long zxid, ErrorCode error) {
-        reply(connection, xid, zxid, writer -> error);
+        if (!connection.isClosed()) {
+            begin(connection, xid, zxid);
+            end(connection, error);
+        }
     }
 
     /**
@@ -156,53 +157,20 @@ public final class ReplyStage implements ConnectionOutput {
         }
     }
 
-    /** Writes a notice that does not advance the relay's cursor. Does nothing if the peer is not a relay. */
-    @Override
-    public void notice(ClientConnection connection, RelayNotice.Kind kind, byte[] data) {
-        notice(connection, kind, 0, data);
+    /** Returns the buffer for a frame of the {@link ConnectionProtocol}. The frame precedes a response that has begun. */
+    public JuteWriter protocolOutput(ClientConnection connection) {
+        return connection == replying ? eventsBeforeReply : output(connection);
     }
 
-    /** Writes a notice. All events and responses to writes up to the zxid must have been written. */
-    public void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, byte[] data) {
-        notice(connection, kind, zxid, 0, data);
+    /** Disconnects a connection whose session has moved to another one, or has been revoked. */
+    public void fence(ClientConnection connection, Closure closure) {
+        disconnect(connection, closure, "the session has a newer connection");
     }
 
-    private void notice(ClientConnection connection, RelayNotice.Kind kind, long zxid, int moreFlags, byte[] data) {
-        if (connection.takesNotices() && !connection.isClosed()) {
-            new RelayNotice(kind, zxid, connection.relayFlags() | moreFlags, data)
-                    .write(connection == replying ? eventsBeforeReply : output(connection));
-        }
-    }
-
-    /** Like {@link #disconnect}, but sends a relay the reason, and whether to try another member (LEAVE) or not (CLOSE). */
-    public void refuse(ClientConnection connection, RelayNotice.Kind kind, String reason) {
-        lastNotice(connection, kind, 0, reason);
-        disconnect(connection);
-    }
-
-    /** Counts and {@linkplain #refuse refuses} a relay's attempt to move its session here. */
-    public void refuseMove(ClientConnection connection, MoveRefusal refusal) {
-        statistics.countRefusedRelayMove();
-        lastNotice(connection, refusal.kind(), refusal.flags(), refusal.reason());
-        disconnect(connection);
-    }
-
-    /**
-     * Disconnects a connection whose session has moved.
-     *
-     * @param conditional whether a relay made the move. It may have given up that attempt, and must then move again
-     */
-    public void fence(ClientConnection connection, boolean conditional) {
-        refuse(
-                connection,
-                conditional ? RelayNotice.Kind.LEAVE : RelayNotice.Kind.CLOSE,
-                "the session has a newer connection");
-    }
-
-    private void lastNotice(ClientConnection connection, RelayNotice.Kind kind, int moreFlags, String reason) {
-        if (connection.isRelayed()) {
-            notice(connection, kind, 0, moreFlags, reason.getBytes(StandardCharsets.UTF_8));
-            connection.endRelay();
+    private void endProtocol(ClientConnection connection, Closure closure, String reason) {
+        byte[] lastFrame = connection.protocol().end(closure, reason);
+        if (lastFrame != null) {
+            protocolOutput(connection).writeRaw(lastFrame, 0, lastFrame.length);
         }
     }
 
@@ -226,10 +194,22 @@ public final class ReplyStage implements ConnectionOutput {
         }
     }
 
-    /** Charges a connection for its {@code HeldEvents}, and returns false if they do not fit. */
     @Override
-    public boolean chargeHeldEvents(ClientConnection connection) {
+    public boolean recharge(ClientConnection connection) {
         return memory.chargeIdentities(connection.memory(), connection.authenticatedBytes());
+    }
+
+    /** Charges the current and the pending identities of a connection. Closes it and returns false if they do not fit. */
+    public boolean chargeIdentities(ClientConnection connection, long pendingBytes) {
+        if (memory.chargeIdentities(connection.memory(), connection.authenticatedBytes() + pendingBytes)) {
+            return true;
+        }
+        // A denial would make the client end its session, although another server may have the memory.
+        limits.exceeded(
+                Limit.CLIENT_MEMORY,
+                () -> connection.peer().remoteAddress() + " closed: its identities do not fit into memory");
+        unread.abort(connection);
+        return false;
     }
 
     /** Disconnects a client whose events cannot be held any longer, so that it notices the gap. */
@@ -242,10 +222,10 @@ public final class ReplyStage implements ConnectionOutput {
         unread.abort(connection);
     }
 
-    /** Closes a connection after its buffered output has been sent. A relay passes the close on to its client. */
+    /** Closes a connection after its buffered output has been sent.  */
     public void close(ClientConnection connection) {
         if (connection.session() != null) {
-            lastNotice(connection, RelayNotice.Kind.CLOSE, 0, "the member has closed the connection");
+            endProtocol(connection, Closure.FINAL, "the member has closed the connection");
         }
         handOver(connection);
         unread.close(connection);
@@ -255,6 +235,12 @@ public final class ReplyStage implements ConnectionOutput {
     public void disconnect(ClientConnection connection) {
         connection.abandon();
         close(connection);
+    }
+
+    /** Like {@link #disconnect(ClientConnection)}, with a reason for a peer whose protocol can report one. */
+    public void disconnect(ClientConnection connection, Closure closure, String reason) {
+        endProtocol(connection, closure, reason);
+        disconnect(connection);
     }
 
     /** Passes all buffered output to the transport. Called at the end of each cycle. */

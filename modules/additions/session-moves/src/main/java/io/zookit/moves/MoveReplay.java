@@ -1,0 +1,127 @@
+package io.zookit.moves;
+
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.monitoring.audit.AuditedWrites;
+import io.zookit.operation.ReadContext;
+import io.zookit.operation.ReadRequest;
+import io.zookit.operation.Request;
+import io.zookit.operation.WatchReplay;
+import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.stage.reply.ReadExecutor;
+import io.zookit.pipeline.stage.reply.ReplyStage;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.Xid;
+
+/**
+ * Handles the first requests of a relay after a move. Sends the events and the responses that follow the relay's
+ * cursor, in the order in which the old connection would have sent them.
+ *
+ * <p>Not thread-safe; used only by the state thread.
+ */
+final class MoveReplay {
+    private static final MoveRefusal UNKNOWN_OUTCOME = MoveRefusal.ofAllMembers("the outcome of a write is unknown");
+
+    private final ServerContext server;
+    private final ReplyStage replies;
+    private final ReadExecutor reads;
+    private final MoveHistory history;
+    private final AuditedWrites audit;
+
+    MoveReplay(PipelineCore core, MoveHistory history) {
+        this.server = core.server;
+        this.replies = core.replies;
+        this.reads = core.reads;
+        this.audit = core.audit;
+        this.history = history;
+    }
+
+    /** Returns true if the request has been handled, and false if it has ended the replay and must be executed. */
+    boolean handle(MovingConnection relay, Request request) {
+        ClientConnection connection = relay.connection;
+        WatchReplay replay = relay.state.replay();
+        ReadContext context = reads.context(connection);
+        if (connection.isClosed()) {
+            return true;
+        } else if (request.code() == OpCode.PING) {
+            replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
+        } else if (request.xid() != Xid.RELAY_WATCHES) {
+            return continueReplay(relay, replay, request, context);
+        } else if (replay.add(request, context) && replies.recharge(connection)) {
+            replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
+        } else {
+            relay.refuseMove(MoveRefusal.ofAllMembers("the watches are malformed or exceed a limit"));
+        }
+        return true;
+    }
+
+    private boolean continueReplay(MovingConnection relay, WatchReplay replay, Request request, ReadContext context) {
+        ClientConnection connection = relay.connection;
+        SessionTxnWindow<MoveHistory.Write> writes = history.writes();
+        if (relay.move.hasWrites() && !writes.isCompleteAfter(connection.sessionId(), replay.zxid())) {
+            relay.refuseMove(UNKNOWN_OUTCOME);
+            return true;
+        }
+        MoveHistory.Write executed = writes.next(connection.sessionId(), replay.zxid());
+        boolean precedesWrite = executed != null && WatchReplay.isRepeatable(request);
+        long target = context.tree().lastZxid();
+        if (executed != null) {
+            target = precedesWrite ? executed.previousZxid() : executed.zxid();
+        }
+        if (!replay.advance(target, context)) {
+            relay.refuseMove(MoveRefusal.permanent("the member no longer has the missed events"));
+        } else if (executed != null && precedesWrite) {
+            repeatRead(relay, replay, (ReadRequest<?>) request, executed.zxid(), context);
+        } else if (executed != null) {
+            respond(relay, request, executed);
+        } else if (!replay.activate(context)) {
+            relay.refuseMove(MoveRefusal.ofAllMembers("the watches exceed a limit"));
+        } else if (relay.state.finishReplay()) {
+            replies.recharge(connection);
+            server.statistics().countRelayMove();
+            return false;
+        }
+        return true;
+    }
+
+    /** Responds to a read whose client has sent a later write that was executed. */
+    private void repeatRead(
+            MovingConnection relay, WatchReplay replay, ReadRequest<?> read, long writeZxid, ReadContext context) {
+        if (context.tree().recentVersions().covers(writeZxid)) {
+            JuteWriter body = replies.begin(relay.connection, read.xid(), replay.zxid());
+            replies.end(relay.connection, replay.answerBefore(writeZxid, read, context, body));
+        } else {
+            relay.refuseMove(MoveRefusal.permanent("the member no longer has the state before a write"));
+        }
+    }
+
+    private void respond(MovingConnection relay, Request request, MoveHistory.Write executed) {
+        ClientConnection connection = relay.connection;
+        if (!(request instanceof WriteRequest<?> write) || RelayConnect.cxid(write.xid()) != executed.cxid()) {
+            // The old member refused this request without a transaction. It must not execute after a later write.
+            relay.refuseMove(UNKNOWN_OUTCOME);
+            return;
+        }
+        JuteWriter body = new JuteWriter(256);
+        ErrorCode error;
+        try {
+            error = ResponseSequencer.writeResponse(connection, write, executed.txn(), executed.outcome(), body);
+            // The old member may have failed before it audited the write. A repeated line is better than none.
+            audit.decided(connection, connection.peer(), write.code(), write.body(), executed.outcome());
+        } catch (RuntimeException mismatch) {
+            // Operations assume that a transaction stems from their request, but a peer can resend anything.
+            String cause = mismatch.getClass().getSimpleName();
+            relay.refuseMove(MoveRefusal.ofAllMembers("a resent write differs from the original: " + cause));
+            return;
+        }
+        JuteWriter writer = replies.begin(connection, write.xid(), executed.zxid());
+        writer.insert(writer.size(), body);
+        replies.end(connection, error);
+        server.statistics().countRecoveredWrite();
+    }
+}

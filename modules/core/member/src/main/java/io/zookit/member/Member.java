@@ -1,0 +1,282 @@
+package io.zookit.member;
+
+import io.zookit.integrity.DataRepair;
+import io.zookit.member.digest.ComparisonRequests;
+import io.zookit.member.digest.DivergenceMonitor;
+import io.zookit.member.digest.LeaderDigests;
+import io.zookit.member.forward.RequestForwarder;
+import io.zookit.member.largewrite.LargeWritePermit;
+import io.zookit.member.peer.AuthorizationSupport;
+import io.zookit.member.peer.ConfigNodeUpdater;
+import io.zookit.member.peer.DigestReports;
+import io.zookit.member.peer.ExtensionSupport;
+import io.zookit.member.peer.MemberMailbox;
+import io.zookit.member.peer.StatusAttributes;
+import io.zookit.member.peer.VoterBudgets;
+import io.zookit.member.role.ElectionHistory;
+import io.zookit.member.role.ReadOnlyMode;
+import io.zookit.member.role.RoleTransitions;
+import io.zookit.member.role.StateReloader;
+import io.zookit.member.session.ConnectionRetention;
+import io.zookit.member.session.MemberSessions;
+import io.zookit.member.session.SessionLeases;
+import io.zookit.member.session.SessionOwners;
+import io.zookit.member.state.EnsembleOptions;
+import io.zookit.member.state.MemberAttributes;
+import io.zookit.member.state.MemberChannel;
+import io.zookit.member.state.MemberContext;
+import io.zookit.member.state.MemberRole;
+import io.zookit.member.state.MoveLog;
+import io.zookit.member.write.LeaderRequestHandler;
+import io.zookit.member.write.LearnerRequestQueue;
+import io.zookit.member.write.MemberWriteRoute;
+import io.zookit.operation.Extensions;
+import io.zookit.operation.MemberControl;
+import io.zookit.operation.Operations;
+import io.zookit.persistence.Recovery;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.Replication;
+import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.cycle.ConsensusIntake;
+import io.zookit.pipeline.memory.monitor.DataBudget;
+import io.zookit.pipeline.session.ConnectResponder;
+import io.zookit.pipeline.session.SessionTracker;
+import io.zookit.pipeline.setup.ConsensusHooks;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.SessionRecovery;
+import io.zookit.pipeline.snapshot.StateLoader;
+import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.decode.LargeWriteGate;
+import io.zookit.pipeline.stage.prepare.WriteRoute;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.thread.TimedTask;
+import io.zookit.session.SessionIds;
+import io.zookit.spi.consensus.EnsembleConsensus;
+import io.zookit.spi.consensus.Replica;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** Builds the components of an ensemble member on a {@link PipelineCore}, each after those that it calls. */
+public final class Member implements Replication, AutoCloseable {
+    public final MemberRole role;
+    public final EnsembleConsensus consensus;
+    public final MemberAttributes attributes;
+    public final ConfigNodeUpdater configNode;
+    public final MemberMailbox mailbox;
+    public final VoterBudgets voters;
+    public final SessionOwners owners;
+    public final SessionLeases leases;
+    public final ConnectResponder responder;
+    public final LeaderDigests digests;
+    public final RoleTransitions roles;
+    public final ElectionHistory elections;
+
+    final MemberChannel channel;
+    final RequestForwarder forwarder;
+    final LeaderRequestHandler leader;
+    final ApplyStage apply;
+    final ReadOnlyMode readOnly;
+    final StateReloader reloader;
+
+    private final PipelineCore core;
+    private final ExtensionSupport extensions;
+    private final MemberSessions sessions;
+    private final ConnectionRetention retention;
+    private final MemberWriteRoute writes;
+    private final LargeWritePermit largeWrites;
+    private final List<TimedTask> timers;
+    private final EnsembleReplicaAdapter replica;
+
+    /**
+     * Builds the components without starting them.
+     *
+     * @param core has a {@link #newRole}, an {@link EnsembleConsensus}, and the {@link #hooks} of that consensus
+     * @param moves the history of the core's state
+     */
+    public Member(
+            PipelineCore core,
+            EnsembleOptions options,
+            StateLoader loader,
+            Recovery.Recovered<SessionRecovery> recovered,
+            MoveLog moves) {
+        this.core = core;
+        PipelineParts parts = core.parts;
+        role = (MemberRole) core.server.role();
+        consensus = (EnsembleConsensus) parts.consensus();
+        MemberContext server =
+                new MemberContext(core.server.state(), role, parts.clock(), core.server.statistics(), consensus);
+        long serverId = core.options.machine().serverId();
+
+        channel = new MemberChannel(server);
+        attributes = new MemberAttributes(consensus::publishAttributes);
+        AuthorizationSupport authorization =
+                new AuthorizationSupport(parts.authorizers().keySet(), serverId, attributes);
+        extensions = new ExtensionSupport(core::newExtensions, role, attributes, authorization);
+        configNode = new ConfigNodeUpdater(server.state(), core.proposals, server.clock());
+        voters = new VoterBudgets(server, serverId, attributes, core.dataLimit, configNode::text);
+        mailbox = new MemberMailbox(server, channel, attributes, serverId);
+        largeWrites = new LargeWritePermit(server, channel, core.memory, serverId);
+
+        SessionIds ids = parts.sessionIds();
+        forwarder = new RequestForwarder(server, core.proposals, core.responses, ids);
+        owners = new SessionOwners(
+                server, options.sessionScope(), ids, parts.expiry(), core.proposals, core.propose, core.replies, moves);
+        leases = new SessionLeases(server, channel, owners, core.runQueue);
+        SessionTracker tracker = core.newTracker(leases);
+        responder = core.newResponder(tracker);
+        sessions =
+                new MemberSessions(server, options, ids, responder, tracker, owners, forwarder, leases, core.replies);
+        retention = new ConnectionRetention(
+                server,
+                options,
+                core.server.connections(),
+                sessions,
+                forwarder,
+                core.proposals,
+                core.responses,
+                core.runQueue,
+                core.replies,
+                moves);
+
+        writes = new MemberWriteRoute(
+                role,
+                sessions,
+                retention,
+                core.proposer,
+                forwarder,
+                core.responses,
+                core.replies,
+                extensions::isLeaderCapable);
+        leader = new LeaderRequestHandler(
+                server,
+                core.proposals,
+                core.propose,
+                core.txnFactory,
+                owners,
+                new Operations(MemberControl.NONE, extensions.extensions()),
+                new LearnerRequestQueue(core.memory, core.violations));
+        digests = new LeaderDigests(
+                core.options.digest(), recovered.inStep(), difference -> DigestReports.publish(attributes, difference));
+        digests.comparison().restart(recovered.inStep(), recovered.mismatchZxid());
+        apply = core.newApplyStage(this::applied);
+
+        readOnly = new ReadOnlyMode(role, options.readOnlyAfterMillis());
+        roles = new RoleTransitions(
+                server, apply, core.proposals, forwarder, leader, channel, sessions, retention, core.reaper, readOnly);
+        reloader = new StateReloader(
+                server,
+                forwarder,
+                roles,
+                digests,
+                core.proposals,
+                core.commit,
+                configNode,
+                core.snapshots,
+                loader::load);
+        elections = new ElectionHistory(serverId, server.clock());
+        DataRepair repair = parts.repair();
+        if (!repair.state().isTrusted()) {
+            roles.dataIncomplete();
+        }
+        TimedTask divergence = core.options.digest() && repair.options().isMember()
+                ? new DivergenceMonitor(
+                        server,
+                        serverId,
+                        attributes,
+                        digests,
+                        repair,
+                        configNode,
+                        roles,
+                        new ComparisonRequests(server, channel))
+                : nowMillis -> {};
+        timers = List.of(leases, tracker, core.reaper, readOnly, voters, divergence, mailbox, largeWrites);
+        replica = new EnsembleReplicaAdapter(core, this, loader.preloader());
+    }
+
+    /** Returns the role for the context of a member. */
+    public static ServerRole newRole() {
+        return new MemberRole();
+    }
+
+    /** Returns what the pipeline core of a member needs from its consensus. */
+    public static ConsensusHooks hooks(EnsembleConsensus consensus, EnsembleOptions options) {
+        return new ConsensusHooks(consensus::changeMembers, consensus::snapshotTaken, options.logSlotsMin());
+    }
+
+    private void applied(InFlight write, long wallMillis) {
+        core.server.statistics().propagated(wallMillis - write.header().timeMillis(), role.leads());
+        digests.applied(write, core.server.state().tree());
+        sessions.applied(write.header(), write.txn(), write.connection());
+    }
+
+    /** Publishes the bound client addresses to the other members. Call once the pipeline has started. */
+    public void publishClientAddresses() {
+        core.tasks.addAndSchedule(() -> {
+            InetSocketAddress secure = core.port.secure().orElse(null);
+            InetSocketAddress plain = core.port.bound().equals(secure) ? null : core.port.bound();
+            StatusAttributes.publish(attributes, plain, secure);
+        });
+    }
+
+    /** Returns the number of clients that wait for a response from the leader. */
+    public int waitingClients() {
+        return forwarder.waiting() + sessions.pendingConnects();
+    }
+
+    @Override
+    public Replica replica() {
+        return replica;
+    }
+
+    /** A learner's request must see every transaction that was committed before it was sent. */
+    @Override
+    public ConsensusIntake intake() {
+        return new ConsensusIntake(core.tasks, core.commit, apply, leader::hasQueued);
+    }
+
+    @Override
+    public WriteRoute writes() {
+        return writes;
+    }
+
+    @Override
+    public MemberSessions sessions() {
+        return sessions;
+    }
+
+    @Override
+    public Extensions extensions() {
+        return extensions.extensions();
+    }
+
+    @Override
+    public DataBudget dataBudget() {
+        return voters;
+    }
+
+    @Override
+    public LargeWriteGate largeWrites() {
+        return largeWrites.gate();
+    }
+
+    @Override
+    public List<TimedTask> backlog() {
+        return List.of(leader, retention);
+    }
+
+    @Override
+    public List<TimedTask> timers() {
+        return timers;
+    }
+
+    @Override
+    public void cycleEnded() {
+        consensus.roundEnded();
+    }
+
+    /** Waits for the task that is writing to the storage, and starts no further one. Call after the pipeline is closed. */
+    @Override
+    public void close() {
+        replica.stopBookkeeping();
+    }
+}

@@ -1,0 +1,45 @@
+package io.zookit.member.state;
+
+/**
+ * Role-dependent options of an ensemble member.
+ *
+ * @param leaderServes whether the server accepts clients while it is the leader
+ * @param leaderWaitMillis how long clients stay connected while waiting for a new leader
+ * @param readOnlyAfterMillis the time without a leader after which the server enters read-only mode, or -1 for
+ *     never
+ * @param sessionScope whether new sessions are global or local
+ * @param observerMasters whether observers may reach the leader through a follower
+ * @param logSlotsMin the minimum size of the log ring; a power of two. One sync covers at most the transactions in
+ *     the ring, so a member with a slow disk needs many more slots than credits to keep up with a faster quorum
+ */
+public record EnsembleOptions(
+        boolean leaderServes,
+        int leaderWaitMillis,
+        int readOnlyAfterMillis,
+        SessionScope sessionScope,
+        boolean observerMasters,
+        int logSlotsMin) {
+    private static final int DEFAULT_LOG_SLOTS = 1 << 15;
+
+    /** The value of {@code readOnlyAfterMillis} that disables read-only mode. */
+    public static final int NEVER = -1;
+
+    /** The defaults. */
+    public static final EnsembleOptions DEFAULT = new EnsembleOptions(true, 1_000, NEVER, SessionScope.GLOBAL);
+
+    /** Creates options that allow for observer masters, with a log ring that only covers the credits. */
+    public EnsembleOptions(
+            boolean leaderServes, int leaderWaitMillis, int readOnlyAfterMillis, SessionScope sessionScope) {
+        this(leaderServes, leaderWaitMillis, readOnlyAfterMillis, sessionScope, true, 1);
+    }
+
+    /** Creates options with a log ring for slow disks. */
+    public EnsembleOptions(
+            boolean leaderServes,
+            int leaderWaitMillis,
+            int readOnlyAfterMillis,
+            SessionScope sessionScope,
+            boolean observerMasters) {
+        this(leaderServes, leaderWaitMillis, readOnlyAfterMillis, sessionScope, observerMasters, DEFAULT_LOG_SLOTS);
+    }
+}

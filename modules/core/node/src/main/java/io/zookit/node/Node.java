@@ -1,0 +1,265 @@
+package io.zookit.node;
+
+import io.zookit.integrity.DataState;
+import io.zookit.member.Member;
+import io.zookit.member.peer.LowerDataLimit;
+import io.zookit.member.state.EnsembleOptions;
+import io.zookit.member.state.MoveLog;
+import io.zookit.operator.Diagnostics;
+import io.zookit.operator.GrantReload;
+import io.zookit.operator.MemberController;
+import io.zookit.operator.OperatorParts;
+import io.zookit.operator.Operators;
+import io.zookit.persistence.DigestComparison;
+import io.zookit.persistence.Recovery;
+import io.zookit.pipeline.Pipeline;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.Replication;
+import io.zookit.pipeline.Standalone;
+import io.zookit.pipeline.auth.AccessPlugins;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.HeapSettings;
+import io.zookit.pipeline.setup.ClientAddresses;
+import io.zookit.pipeline.setup.ConsensusHooks;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.SessionRecovery;
+import io.zookit.pipeline.snapshot.StateLoader;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.state.TxnHistory;
+import io.zookit.pipeline.thread.RunningTask;
+import io.zookit.pipeline.thread.TimedTask;
+import io.zookit.spi.consensus.EnsembleConsensus;
+import io.zookit.spi.consensus.Role;
+import io.zookit.spi.metrics.ServerBusyException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wires the modules of one server, for both a server process and the simulator. The consensus plugin decides whether that is a standalone
+ * server or an ensemble member. Thread-safe.
+ */
+public final class Node implements AutoCloseable {
+    private final PipelineCore core;
+    private final @Nullable Member member;
+    private final Relays relays;
+    private final Operators operators;
+    private final Pipeline pipeline;
+    private final StateView view;
+    private final String recoveryText;
+
+    /**
+     * Recovers the state and builds all components without starting them. The storage must be open.
+     *
+     * @throws io.zookit.spi.storage.StorageException if the state cannot be recovered
+     */
+    public Node(PipelineParts parts, OperatorParts operatorParts, Additions additions, NodeOptions options) {
+        EnsembleOptions ensemble = parts.consensus() instanceof EnsembleConsensus
+                ? options.ensemble().get()
+                : null;
+        SessionMoves moves = additions.sessionMoves().orElse(null);
+        MoveLog moveLog = ensemble == null ? null : moves == null ? MoveLog.NONE : moves.createLog();
+
+        StateLoader loader = new StateLoader(parts, options.pipeline(), moveLog == null ? TxnHistory.NONE : moveLog);
+        Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(loader::load);
+        recoveryText = recovered.text();
+        ServerContext server = loader.context(recovered, ensemble == null ? new ServerRole() : Member.newRole());
+        AccessPlugins access = new AccessPlugins(parts, options.pipeline().skipAcl());
+        long serverId = options.pipeline().machine().serverId();
+        Diagnostics diagnostics = additions
+                .diagnostics()
+                .map(provider -> provider.create(server, access.users(), serverId))
+                .orElse(Diagnostics.OMITTED);
+        ConsensusHooks hooks = ensemble == null
+                ? ConsensusHooks.standalone(options.reconfigEnabled())
+                : Member.hooks((EnsembleConsensus) parts.consensus(), ensemble);
+        core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);
+
+        Replication replication;
+        if (ensemble == null) {
+            Standalone standalone = new Standalone(core);
+            member = null;
+            replication = standalone;
+            view = new StateView(core, standalone);
+        } else {
+            member = new Member(core, ensemble, loader, recovered, Objects.requireNonNull(moveLog));
+            replication = member;
+            view = new StateView(core, member);
+        }
+        relays = moves == null ? Relays.NONE : moves.createRelays(core, member, options.gateways());
+        MemberController controller = member == null ? null : new MemberController(core, member, this::dismiss);
+        operators = new Operators(core, replication, controller, diagnostics, operatorParts, recovered);
+
+        List<TimedTask> timers = new ArrayList<>(relays.timers());
+        timers.addAll(operators.timers());
+        pipeline = new Pipeline(core, replication, operators.operations(), operators, relays, timers);
+    }
+
+    private void dismiss(ClientConnection connection) {
+        if (!relays.dismiss(connection)) {
+            core.replies.disconnect(connection);
+        }
+    }
+
+    /**
+     * Starts the threads and the consensus, then accepts clients.
+     *
+     * @throws io.zookit.spi.transport.TransportException if an address cannot be bound
+     */
+    public void start(ClientAddresses addresses) {
+        pipeline.start(addresses);
+        if (member != null) {
+            member.publishClientAddresses();
+        }
+    }
+
+    /** Returns a one-line summary of the recovered state and the recovery time, for the startup log. */
+    public String recoveryText() {
+        return recoveryText;
+    }
+
+    /** Returns the commands, queries and jobs for operators and monitoring systems. */
+    public Operators operators() {
+        return operators;
+    }
+
+    /** Returns a view of the server's state, for a simulation that runs the node step by step. */
+    public StateView view() {
+        return view;
+    }
+
+    /** Returns the server's current role, as clients see it. */
+    public Role role() {
+        return core.server.role().now();
+    }
+
+    public boolean isStandalone() {
+        return member == null;
+    }
+
+    /** Returns whether the server can trust its data. */
+    public DataState dataState() {
+        return core.parts.repair().state().whileServing(role() != Role.LOOKING);
+    }
+
+    /**
+     * Returns the client address with the port that is actually bound. A reconfiguration may change it at runtime. Returns the TLS address if
+     * the server accepts only TLS, and an unresolved address before startup.
+     */
+    public InetSocketAddress clientAddress() {
+        return core.port.bound();
+    }
+
+    /** Returns the bound TLS-only client address, if any. */
+    public Optional<InetSocketAddress> secureClientAddress() {
+        return core.port.secure();
+    }
+
+    /** Returns the number of changes of the role, the membership and the set of connected sessions. */
+    public long changeCount() {
+        return core.server.role().term()
+                + (member == null ? 0 : member.configNode.changeCount())
+                + core.server.statistics().connectionChangeCount();
+    }
+
+    /** Adds a value to the metric {@code jvm_pause_time_ms}. Only one thread may call this method. */
+    public void recordPause(long millis) {
+        core.server.statistics().pauseMillis().add(millis);
+    }
+
+    /** Returns the running tasks of the threads that serve clients, excluding workers. */
+    public List<RunningTask> runningTasks() {
+        return pipeline.runningTasks();
+    }
+
+    /**
+     * Returns the results of comparing digests with the leader, or empty unless this is a synchronized member.
+     *
+     * @throws ServerBusyException if the state thread does not respond in time
+     */
+    public Optional<DigestComparison.Totals> digestTotals() {
+        return operators.inspection.callOnStateThread(() -> member == null || role() == Role.LOOKING
+                ? Optional.empty()
+                : Optional.of(member.digests.comparison().totals()));
+    }
+
+    /**
+     * Returns the data limit of another voter that would override the one in the given options.
+     *
+     * @throws ServerBusyException if the state thread does not respond in time
+     */
+    public Optional<LowerDataLimit> lowerDataLimit(NodeOptions options) {
+        HeapSettings heap = options.pipeline().limits().sizes().heap();
+        return operators.inspection.callOnStateThread(
+                () -> member == null ? Optional.empty() : member.voters.lowerLimit(heap));
+    }
+
+    /**
+     * Replaces the limits, the trusted gateways and the grants between two requests, and waits until that is done. See {@link
+     * GrantReload#apply} for the parameters.
+     *
+     * @throws ServerBusyException if the state thread does not respond in time; nothing is changed
+     */
+    public void reload(NodeOptions options, Runnable replaceGrants, long requesterId) {
+        AtomicBoolean decided = new AtomicBoolean();
+        try {
+            operators.inspection.callOnStateThread(() -> {
+                if (decided.compareAndSet(false, true)) {
+                    pipeline.reload(options.pipeline());
+                    relays.reload(options.gateways());
+                    new GrantReload(core.access.grants(), core.server.connections(), core.replies)
+                            .apply(replaceGrants, requesterId);
+                }
+                return true;
+            });
+        } catch (ServerBusyException late) {
+            // The task is still queued. Cancel it, unless the state thread has already started it.
+            if (decided.compareAndSet(false, true)) {
+                throw late;
+            }
+        }
+    }
+
+    /** Makes gateways and other relays move their sessions to other members, and waits briefly until they have left. */
+    public void dismissRelays() {
+        if (core.isStopped() || member == null || relays.count() == 0) {
+            return;
+        }
+        CountDownLatch left = new CountDownLatch(1);
+        core.tasks.addAndSchedule(() -> {
+            member.role.draining(true);
+            relays.dismissAll(left::countDown);
+        });
+        try {
+            // A relay that is late moves when its connection closes.
+            left.await(Relays.LEAVE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Stops the consensus, early in a graceful shutdown. The other members can then elect a leader while this server closes its connections.
+     * Idempotent.
+     */
+    public void leaveEnsemble() {
+        core.parts.consensus().close();
+    }
+
+    /** Stops all components. Unacknowledged writes may be lost. The transport must already be closed. Idempotent. */
+    @Override
+    public void close() {
+        pipeline.close();
+        if (member != null) {
+            member.close();
+        }
+        operators.close();
+    }
+}

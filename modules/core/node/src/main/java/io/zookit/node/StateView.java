@@ -1,0 +1,73 @@
+package io.zookit.node;
+
+import io.zookit.member.Member;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.Standalone;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.tree.DataTree;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+
+/** Exposes a server's state to simulation tests. Use it only while the simulated pipeline is paused between steps. */
+public final class StateView {
+    private final ReplicaState state;
+    private final MemoryAccount memory;
+    private final IntSupplier waiting;
+    private final LongSupplier roleSinceMillis;
+
+    StateView(PipelineCore core, Standalone standalone) {
+        long startMillis = core.server.clock().monotonicMillis();
+        this.state = core.server.state();
+        this.memory = core.memory;
+        this.waiting = standalone.sessions()::pendingConnects;
+        this.roleSinceMillis = () -> startMillis;
+    }
+
+    StateView(PipelineCore core, Member member) {
+        this.state = core.server.state();
+        this.memory = core.memory;
+        this.waiting = member::waitingClients;
+        this.roleSinceMillis = member.roles::sinceMillis;
+    }
+
+    /** Returns the committed tree. A state reload replaces the instance. */
+    public DataTree tree() {
+        return state.tree();
+    }
+
+    /** Returns the ids of the global sessions. */
+    public Set<Long> sessions() {
+        Set<Long> ids = new TreeSet<>();
+        state.sessions().forEach(session -> ids.add(session.id()));
+        return ids;
+    }
+
+    /** Returns the number of global sessions that are connected to this server. */
+    public int clients() {
+        int[] count = {0};
+        state.sessions().forEach(session -> count[0] += session.connection() == null ? 0 : 1);
+        return count[0];
+    }
+
+    /** Returns the number of clients that are waiting for a response from the leader. */
+    public int waiting() {
+        return waiting.getAsInt();
+    }
+
+    /** Returns when the current role or election began, in milliseconds of the monotonic clock. */
+    public long roleSinceMillis() {
+        return roleSinceMillis.getAsLong();
+    }
+
+    /** Returns the number of registered watches. */
+    public long watches() {
+        return state.watches().watchCount();
+    }
+
+    public MemoryAccount memory() {
+        return memory;
+    }
+}

@@ -1,0 +1,11 @@
+/** Wires the modules of one server. */
+module io.zookit.node {
+    requires transitive io.zookit.operator;
+    requires static org.jspecify;
+
+    exports io.zookit.node;
+
+    uses io.zookit.node.SessionMoves;
+    uses io.zookit.operator.Diagnostics.Provider;
+    uses io.zookit.operator.HistoryJobs.Provider;
+}

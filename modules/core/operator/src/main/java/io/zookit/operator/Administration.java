@@ -1,0 +1,202 @@
+package io.zookit.operator;
+
+import io.zookit.model.Acl;
+import io.zookit.model.Id;
+import io.zookit.model.ZnodePath;
+import io.zookit.monitoring.Inspection;
+import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.snapshot.Snapshots;
+import io.zookit.spi.metrics.Clearance;
+import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.spi.metrics.StateAccess;
+import io.zookit.spi.metrics.StoredSnapshot;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.spi.storage.SnapshotStore;
+import io.zookit.spi.transport.PeerFacts;
+import io.zookit.tree.Znode;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Implements the administrative operations on a server's data: snapshot and restore, and their authorization. The
+ * calling thread blocks, while the state thread does its part in short tasks.
+ */
+public final class Administration implements StateAccess, AutoCloseable {
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final Inspection inspection;
+    private final PipelineFacts facts;
+    private final PipelineCore core;
+    private final Snapshots snapshots;
+
+    private final SessionlessAuthenticator authenticator;
+    private final AtomicBoolean restoring = new AtomicBoolean();
+
+    Administration(Inspection inspection, PipelineFacts facts) {
+        this.inspection = inspection;
+        this.facts = facts;
+        this.core = facts.core();
+        this.snapshots = core.snapshots;
+        this.authenticator = new SessionlessAuthenticator(
+                core.access.schemes(),
+                core.access.grants(),
+                core.options.authTimeoutMillis(),
+                core.access.log(),
+                core.parts.threads().apply("auth"));
+    }
+
+    @Override
+    public Clearance clearance(PeerFacts client, String scheme, byte[] given) {
+        List<Id> identities = authenticator.authenticate(client, scheme, given);
+        if (identities.isEmpty() || !hasRequiredScheme(identities)) {
+            return Clearance.UNPROVED;
+        }
+        boolean mayAll = inspection.callOnStateThread(() -> mayAll(identities));
+        return mayAll ? Clearance.GRANTED : Clearance.DENIED;
+    }
+
+    /**
+     * Returns whether a client has an identity of a scheme that {@code enforce.auth} requires, if any is required. The
+     * client port applies the same check.
+     */
+    private boolean hasRequiredScheme(List<Id> identities) {
+        Set<String> required = core.options.limits().requiredSchemes();
+        return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
+    }
+
+    private boolean mayAll(List<Id> identities) {
+        Znode root = facts.state().tree().find(ZnodePath.ROOT);
+        if (root == null) {
+            return false;
+        }
+        boolean isShadow = facts.ensemble() != null && facts.ensemble().isShadow();
+        return core.access.control().allowsFullAccess(isShadow ? withoutWorld(root.acl()) : root.acl(), identities);
+    }
+
+    /** The operator of a shadow cannot protect the root, and the members may not expose their admin ports at all. */
+    private static List<Acl> withoutWorld(List<Acl> acl) {
+        List<Acl> named = acl.stream()
+                .filter(entry -> !entry.id().scheme().equals("world"))
+                .toList();
+        return named.isEmpty() ? Acl.READ_UNSAFE : named;
+    }
+
+    /** A reference to a stored snapshot. */
+    private record Taken(SnapshotStore store, long zxid) implements StoredSnapshot {
+        @Override
+        public void read(SnapshotSink sink) {
+            store.read(zxid, sink);
+        }
+    }
+
+    @Override
+    public StoredSnapshot takeSnapshot() {
+        return takeSnapshot(false);
+    }
+
+    /**
+     * Takes a snapshot after which the caller purges, even if free space is low.
+     *
+     * @return its zxid
+     * @throws ServerBusyException if the snapshot cannot be taken
+     */
+    public long takeSnapshotToReclaim() {
+        return takeSnapshot(true).zxid();
+    }
+
+    /**
+     * Takes a snapshot even if one of the current state exists, because that one may be damaged.
+     *
+     * @return its zxid
+     * @throws ServerBusyException if the snapshot cannot be taken
+     */
+    public long rewriteSnapshot() {
+        return writeSnapshot(inspection.callOnStateThread(facts::lastZxid), false)
+                .zxid();
+    }
+
+    private StoredSnapshot takeSnapshot(boolean toReclaim) {
+        SnapshotStore store = core.parts.storage().snapshots();
+        long zxid = inspection.callOnStateThread(facts::lastZxid);
+        return facts.lastSnapshot().zxid() == zxid && store.zxids().contains(zxid)
+                ? new Taken(store, zxid)
+                : writeSnapshot(zxid, toReclaim);
+    }
+
+    private StoredSnapshot writeSnapshot(long zxid, boolean toReclaim) {
+        SnapshotStore store = core.parts.storage().snapshots();
+        SnapshotAt before = facts.lastSnapshot();
+        boolean atRest = inspection.callOnStateThread(() -> want(zxid, toReclaim));
+        while (!atRest) {
+            pause();
+            // Check for idleness before reading the last snapshot. If no snapshot is in progress, any snapshot that has
+            // completed is then already recorded.
+            atRest = inspection.callOnStateThread(() -> snapshots.isIdle());
+            SnapshotAt last = facts.lastSnapshot();
+            if (last != before && last.zxid() >= zxid) {
+                return new Taken(store, last.zxid());
+            }
+        }
+        throw new ServerBusyException(
+                "the snapshot could not be written, or an election interrupted it; see the server log");
+    }
+
+    private boolean want(long zxid, boolean toReclaim) {
+        if (!facts.serves()) {
+            throw new ServerBusyException("cannot take a snapshot while there is no leader");
+        }
+        if (!snapshots.requestIfRoom(zxid, toReclaim)) {
+            throw new ServerBusyException("not enough free disk space for a snapshot");
+        }
+        return false;
+    }
+
+    private static void pause() {
+        LockSupport.parkNanos(PAUSE_NANOS);
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ServerBusyException("the calling thread was interrupted");
+        }
+    }
+
+    @Override
+    public long restore(Consumer<SnapshotSink> content) {
+        if (!restoring.compareAndSet(false, true)) {
+            throw new ServerBusyException("a restore is already in progress on this server");
+        }
+        try {
+            return new SnapshotRestorer(inspection, facts, Administration::pause).restore(content);
+        } finally {
+            restoring.set(false);
+        }
+    }
+
+    @Override
+    public int shedConnections(int percentage) {
+        if (percentage < 0 || percentage > 100) {
+            throw new IllegalArgumentException("percentage must be from 0 to 100, but is " + percentage);
+        }
+        return inspection.callOnStateThread(
+                () -> ConnectionShedder.shed(core.server.connections(), percentage, core.parts.random()));
+    }
+
+    @Override
+    public boolean tryChargeMemory(long bytes) {
+        return core.memory.tryChargePlugin(bytes);
+    }
+
+    @Override
+    public void chargeMemory(long bytes) {
+        core.memory.chargePlugin(bytes);
+    }
+
+    /** Stops the threads of the authentication schemes. */
+    @Override
+    public void close() {
+        authenticator.close();
+    }
+}

@@ -1,0 +1,69 @@
+package io.zookit.operator;
+
+import io.zookit.member.Member;
+import io.zookit.member.peer.DigestReports;
+import io.zookit.member.peer.StatusAttributes;
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.persistence.DigestComparison;
+import io.zookit.spi.ServerClock;
+import io.zookit.status.MemberStatus;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Supplies the part of {@link PipelineFacts} that only an ensemble member has. Read on the state thread. */
+final class EnsembleMemberFacts {
+    private final MemberController controller;
+    private final Member member;
+    private final ServerClock clock;
+
+    EnsembleMemberFacts(MemberController controller, ServerClock clock) {
+        this.controller = controller;
+        this.member = controller.member();
+        this.clock = clock;
+    }
+
+    @Nullable
+    String membership() {
+        return member.configNode.text();
+    }
+
+    @Nullable
+    String lastTransfer() {
+        return controller.lastTransfer();
+    }
+
+    boolean isDraining() {
+        return member.role.isDraining();
+    }
+
+    boolean isShadow() {
+        return member.sessions().isShadow();
+    }
+
+    boolean opensLocalSessions() {
+        return member.sessions().opensLocal();
+    }
+
+    DigestComparison digests() {
+        return member.digests.comparison();
+    }
+
+    /** Adds the membership, the other members' addresses and the elections to a status. */
+    void describe(MemberStatus.Builder status) {
+        status.config(Objects.requireNonNullElse(membership(), "")).elections(member.elections.recent());
+        StatusAttributes.describe(member.attributes.reports(), member.role, status);
+        member.voters.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
+        DigestReports.majorityAgainstLeader(member.attributes.reports())
+                .forEach(id -> status.peer(id, MemberStatus.PeerField.DIGEST_MAJORITY, true));
+    }
+
+    void writeTo(Measurements measurements) {
+        measurements.put("revalidate_count", member.owners.revalidationCount());
+        measurements.put("looking_count", member.roles.lookingCount());
+        measurements.put("unavailable_time", member.roles.unavailableMillis());
+        measurements.put("leader_unavailable_time", member.roles.unavailableMillis());
+        if (member.role.leads()) {
+            measurements.put("leader_uptime", clock.monotonicMillis() - member.roles.sinceMillis());
+        }
+    }
+}

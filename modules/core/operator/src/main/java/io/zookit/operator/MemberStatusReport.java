@@ -1,0 +1,122 @@
+package io.zookit.operator;
+
+import io.zookit.integrity.DataState;
+import io.zookit.model.Permissions;
+import io.zookit.model.ZnodePath;
+import io.zookit.model.Zxid;
+import io.zookit.persistence.DigestComparison;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.status.MemberState;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.tree.Znode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the status that this server reports about itself. The status indicates whether the tree digest matches the
+ * leader's. It omits the digest itself, because changes in the digest would reveal checksums of protected znodes. Used
+ * on the state thread.
+ */
+final class MemberStatusReport {
+    private MemberStatusReport() {}
+
+    /** See {@link PipelineFacts#memberStatus}. */
+    static MemberStatus of(PipelineFacts facts, boolean trusted) {
+        EnsembleMemberFacts ensemble = facts.ensemble();
+        MemberStatus.Builder status = MemberStatus.builder()
+                .set(Field.STATE, (facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS).text())
+                .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
+                .set(Field.RELAY, "true")
+                .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
+                .set(Field.COMMIT, facts.core().options.machine().commit())
+                .set(Field.ZXID, facts.lastZxid())
+                .set(
+                        Field.CLIENTS,
+                        facts.core().server.connections().stream()
+                                .filter(MemberStatusReport::isClient)
+                                .count())
+                .set(Field.ZNODES, facts.nodeCount())
+                .set(Field.LOG_STALL_MILLIS, facts.logHangsMillis());
+        DataState data = facts.dataState();
+        status.set(Field.INTEGRITY, data.text());
+        if (data.awaitsRepair()) {
+            status.set(Field.REPAIR_OBSTACLE, facts.core().parts.repair().obstacle());
+            facts.core().parts.repair().readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
+        }
+        if (ensemble != null) {
+            status.set(Field.ID, facts.core().options.machine().serverId())
+                    .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
+                    .set(Field.DRAINING, facts.isDraining())
+                    .set(Field.TRANSFER, ensemble.lastTransfer());
+        }
+        MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
+        addDetails(facts, details);
+        return status.conditions(details.build()).build();
+    }
+
+    private static void addDetails(PipelineFacts facts, MemberStatus.Builder status) {
+        EnsembleMemberFacts ensemble = facts.ensemble();
+        DataState data = facts.dataState();
+        long disk = facts.core().diskSpace.bytesBeforeFloor();
+        status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
+        Map<String, List<Double>> measured = facts.core().options.machine().plugins();
+        status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
+                .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
+                .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
+        List<String> failures = facts.core().options.machine().readinessFailures();
+        status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
+        facts.historyMillis()
+                .ifPresent(millis -> status.set(Field.HISTORY_SECONDS, TimeUnit.MILLISECONDS.toSeconds(millis)));
+        long heapLimit = facts.core().heap.dataLimitBytes();
+        if (heapLimit != 0) {
+            status.set(
+                            Field.HEAP_HEADROOM_BYTES,
+                            Math.max(0, heapLimit - facts.core().heap.usedBytes()))
+                    .set(Field.HEAP_LIMIT_BYTES, heapLimit);
+        }
+        if (ensemble != null) {
+            status.set(Field.DIGEST, digest(facts, ensemble.digests()))
+                    .set(Field.UNCONFIRMED, facts.core().parts.repair().isUnconfirmed() ? true : null);
+            ensemble.describe(status);
+        }
+    }
+
+    /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */
+    private static @Nullable Long seconds(Map<String, List<Double>> measured, String metric) {
+        return measured.getOrDefault(metric, List.of()).stream()
+                .min(Double::compare)
+                .map(days -> Math.round(days * TimeUnit.DAYS.toSeconds(1)))
+                .orElse(null);
+    }
+
+    private static boolean isClient(ClientConnection connection) {
+        return connection.session() != null && !connection.isAbandoned() && !connection.isAdministrative();
+    }
+
+    /** Returns whether a client without credentials could open a session and read the membership. */
+    private static boolean isOpenToAnyone(PipelineFacts facts) {
+        Znode config = facts.state().tree().find(ZnodePath.CONFIG);
+
+        return facts.core().options.limits().requiredSchemes().isEmpty()
+                && (config == null
+                        || facts.core()
+                                .access
+                                .control()
+                                .allows(ZnodePath.CONFIG, config.acl(), Permissions.READ, List.of()));
+    }
+
+    private static @Nullable String digest(PipelineFacts facts, DigestComparison comparison) {
+        if (!facts.core().options.digest() || !facts.dataState().isTrusted()) {
+            return null;
+        }
+        // The leader's digest is the reference, so the leader always reports ok. If the leader itself has diverged, all
+        // followers report a mismatch.
+        if (facts.role().leads() || comparison.isInStep()) {
+            return "ok";
+        }
+        return comparison.differs() ? "mismatch" : null;
+    }
+}

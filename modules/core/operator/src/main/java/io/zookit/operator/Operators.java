@@ -1,0 +1,145 @@
+package io.zookit.operator;
+
+import io.zookit.member.Member;
+import io.zookit.monitoring.FourLetterCommandRunner;
+import io.zookit.monitoring.Inspection;
+import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.Metrics;
+import io.zookit.monitoring.words.FourLetterCommand;
+import io.zookit.monitoring.words.FourLetterCommands;
+import io.zookit.operation.MemberControl;
+import io.zookit.operation.Operations;
+import io.zookit.persistence.Recovery;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.Replication;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.SessionRecovery;
+import io.zookit.pipeline.stage.decode.CommandHandler;
+import io.zookit.pipeline.thread.TimedTask;
+import io.zookit.spi.consensus.EnsembleFacts;
+import io.zookit.wire.MemberQuery;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the components that run the commands, queries, jobs and reloads of operators. */
+public final class Operators implements CommandHandler, AutoCloseable {
+    public final Inspection inspection;
+    public final Administration administration;
+    public final MemberQueries queries;
+    public final PurgeJob purge;
+
+    private final FourLetterCommands words;
+    private final FourLetterCommandRunner runner;
+    private final ReloadRequests reloads;
+    private final MemberJobs jobs;
+    private final Operations operations;
+
+    /**
+     * Builds the components without starting a thread.
+     *
+     * @param ensemble the controls of a member, or {@code null} on a standalone server
+     */
+    public Operators(
+            PipelineCore core,
+            Replication replication,
+            @Nullable MemberController ensemble,
+            Diagnostics diagnostics,
+            OperatorParts given,
+            Recovery.Recovered<SessionRecovery> recovered) {
+        PipelineParts parts = core.parts;
+        Machine machine = core.options.machine();
+        Member member = ensemble == null ? null : ensemble.member();
+        PipelineFacts facts = new PipelineFacts(
+                core,
+                given.version(),
+                ensemble == null ? null : new EnsembleMemberFacts(ensemble, parts.clock()),
+                diagnostics,
+                new Metrics(core.server.statistics(), core.violations),
+                new PipelineMetrics(parts.clock(), recovered));
+        Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
+                member == null ? callback -> callback.accept(null) : member.consensus::facts;
+        words = new FourLetterCommands(given.words());
+        runner = new FourLetterCommandRunner(
+                facts,
+                machine,
+                ensembleFacts,
+                core.executor::schedule,
+                parts.clock(),
+                parts.threads().apply("words"));
+        inspection = new Inspection(
+                facts,
+                facts.metrics(),
+                machine,
+                words.traces(),
+                query -> ensembleFacts.accept(status -> core.tasks.addAndSchedule(() -> query.accept(status))),
+                member == null ? (reset, callback) -> callback.accept(List.of()) : member.consensus::observers,
+                core.port::bound,
+                core.port::secure);
+        administration = new Administration(inspection, facts);
+
+        IntConsumer retain = count -> {
+            core.snapshots.purge(count);
+            given.history().deleteOutdatedIndexes();
+        };
+        purge = new PurgeJob(retain, parts.storage(), administration::takeSnapshotToReclaim);
+        jobs = new MemberJobs(
+                Map.of(
+                        MemberQuery.Kind.HISTORY,
+                        given.history(),
+                        MemberQuery.Kind.PURGE,
+                        purge,
+                        MemberQuery.Kind.RECLAIM,
+                        purge),
+                parts.clock(),
+                parts.threads().apply("job"));
+        QueryExecutor executor = new QueryExecutor(facts, replication.sessions(), member, jobs);
+        queries = new MemberQueries(
+                parts.clock(),
+                machine.serverId(),
+                executor::execute,
+                member == null ? null : member.mailbox,
+                core.tasks,
+                core.audit);
+        reloads = new ReloadRequests(given.reloader(), parts.threads().apply("reload"), parts.random());
+        operations = new Operations(
+                ensemble == null ? MemberControl.NONE : ensemble, reloads, queries, replication.extensions());
+    }
+
+    /** Returns the operations of the client protocol, including those of operators and of the extensions. */
+    public Operations operations() {
+        return operations;
+    }
+
+    /** Returns the tasks that continue responses, and time out queries and jobs. */
+    public List<TimedTask> timers() {
+        return List.of(TimedTask.of(now -> runner.continueResponses(), runner::nextDeadlineMillis), queries, jobs);
+    }
+
+    @Override
+    public FourLetterCommands commands() {
+        return words;
+    }
+
+    @Override
+    public void submit(ClientConnection connection, FourLetterCommand command) {
+        runner.submit(connection, command);
+    }
+
+    @Override
+    public boolean isResponding(ClientConnection connection) {
+        return runner.isResponding(connection);
+    }
+
+    /** Stops the threads, and waits for the jobs. Call after the pipeline is closed. */
+    @Override
+    public void close() {
+        administration.close();
+        reloads.close();
+        runner.close();
+        jobs.close();
+    }
+}

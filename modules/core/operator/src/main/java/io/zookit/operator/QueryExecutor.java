@@ -1,0 +1,58 @@
+package io.zookit.operator;
+
+import io.zookit.member.Member;
+import io.zookit.member.peer.StatusAttributes;
+import io.zookit.pipeline.session.SessionRoute;
+import io.zookit.spi.consensus.MemberReport;
+import io.zookit.wire.MemberQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Executes a {@link MemberQuery} on this server. Not thread-safe; used only by the state thread. */
+final class QueryExecutor {
+    private final PipelineFacts facts;
+    private final SessionRoute sessions;
+    private final @Nullable Member member;
+    private final MemberJobs jobs;
+
+    QueryExecutor(PipelineFacts facts, SessionRoute sessions, @Nullable Member member, MemberJobs jobs) {
+        this.facts = facts;
+        this.sessions = sessions;
+        this.member = member;
+        this.jobs = jobs;
+    }
+
+    /** Returns the fields of the result. */
+    Map<String, ?> execute(MemberQuery query) {
+        return switch (query.kind()) {
+            case MEMBERS -> members();
+            case STATUS ->
+                Map.of("status", facts.memberStatus(query.argument() == 1).format());
+            case HISTORY, PURGE, RECLAIM -> jobs.start(query);
+            case JOB_OUTPUT -> jobs.output(query.argument());
+            case OWN_SESSIONS, ALL_SESSIONS, SESSION, OWNER, TOP, SLOW_REQUESTS, CLOSE_SESSION, CLOSE_SESSION_NOW ->
+                facts.diagnostics().execute(query, sessions);
+            case UNKNOWN -> MemberQueries.failure("its version does not support this query");
+        };
+    }
+
+    private Map<String, ?> members() {
+        long serverId = facts.core().options.machine().serverId();
+        List<Map<String, Object>> members = new ArrayList<>();
+        members.add(Map.of("id", serverId, "leads", facts.role().leads()));
+        if (member != null) {
+            for (MemberReport other : member.attributes.reports()) {
+                if (other.id() != serverId) {
+                    members.add(Map.of(
+                            "id",
+                            other.id(),
+                            "leads",
+                            member.role.serves() && StatusAttributes.leads(other, member.role)));
+                }
+            }
+        }
+        return Map.of("members", members, "incapable_leader", member != null && member.mailbox.hasIncapableLeader());
+    }
+}

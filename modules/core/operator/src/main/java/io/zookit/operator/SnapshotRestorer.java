@@ -1,0 +1,178 @@
+package io.zookit.operator;
+
+import io.zookit.monitoring.Inspection;
+import io.zookit.monitoring.Statistics;
+import io.zookit.operation.CloseSessionOperation;
+import io.zookit.persistence.SnapshotTree;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
+import io.zookit.pipeline.stage.propose.ProposeStage;
+import io.zookit.session.Session;
+import io.zookit.session.SessionEvent;
+import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.spi.storage.SnapshotSink;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.TreeOptions;
+import io.zookit.tree.TreeReplacement;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces the data of a standalone server, or of the ensemble that this server leads, with the data of a snapshot. The
+ * changes are made through ordinary transactions, so they reach every member and are as crash-safe as other writes. The
+ * calling thread drives the restore, and the state thread does the work in tasks of bounded length.
+ *
+ * <p><em>Proposal credits</em> limit the number of outstanding writes: each write holds one credit until it is applied.
+ */
+final class SnapshotRestorer {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRestorer.class);
+    /** The maximum number of znode comparisons in one task of the state thread. */
+    private static final int COMPARISONS_PER_TASK = 2_000;
+    /** The maximum number of passes. One pass restores, one verifies, and the others undo concurrent client writes. */
+    private static final int PASSES_MAX = 5;
+
+    private final Inspection inspection;
+    private final PipelineFacts facts;
+    private final PipelineCore core;
+    private final OutstandingProposals proposals;
+    private final ProposeStage propose;
+    private final Runnable pause;
+
+    /**
+     * Prepares a restore.
+     *
+     * @param pause waits briefly, and throws if the calling thread is interrupted
+     */
+    SnapshotRestorer(Inspection inspection, PipelineFacts facts, Runnable pause) {
+        this.inspection = inspection;
+        this.facts = facts;
+        this.core = facts.core();
+        this.proposals = core.proposals;
+        this.propose = core.propose;
+        this.pause = pause;
+    }
+
+    long restore(Consumer<SnapshotSink> content) {
+        Statistics statistics = facts.statistics();
+        long beganMillis = core.parts.clock().monotonicMillis();
+        try {
+            long zxid = replace(content);
+            long tookMillis = core.parts.clock().monotonicMillis() - beganMillis;
+            statistics.restoreMillis().add(tookMillis);
+            LOG.info("Restored the data from the snapshot in {} ms, at zxid 0x{}", tookMillis, Long.toHexString(zxid));
+            return zxid;
+        } catch (RuntimeException failure) {
+            statistics.restoreFailures().incrementAndGet();
+            LOG.warn("Failed to restore the data from a snapshot: {}", failure.getMessage());
+            throw failure;
+        }
+    }
+
+    /**
+     * Returns the most heap that a snapshot's tree may use if it is to be restored. The snapshot must stay within the
+     * data limit, and must fit into the heap together with the live tree. The live tree has its current size at the
+     * start of the restore, and the snapshot's size at the end of the restore.
+     */
+    private long snapshotBytesMax() {
+        long used = core.heap.usedBytes();
+        long heap = used + core.memory.freeBytes();
+        long fits = Math.min(heap - used, heap / 2);
+        return Math.min(fits - used, core.heap.headroomBytes()) + used;
+    }
+
+    private long replace(Consumer<SnapshotSink> content) {
+        TreeOptions options = new TreeOptions(false, core.options.extendedTypes());
+        long bytesMax = inspection.callOnStateThread(() -> {
+            requireLead();
+            return snapshotBytesMax();
+        });
+        SnapshotTree loading = new SnapshotTree(
+                new DataTree(options), core.options.limits().sizes().heap().layout(), bytesMax);
+        content.accept(loading);
+        DataTree wanted = loading.finish();
+        LOG.info("Restoring {} znodes from a snapshot; closing all sessions", wanted.nodeCount());
+        Deque<Long> sessions = new ArrayDeque<>();
+        inspection.callOnStateThread(() -> {
+            facts.state().sessions().forEach(session -> sessions.add(session.id()));
+            return true;
+        });
+        drive(() -> endSessions(sessions));
+        for (int pass = 0; pass < PASSES_MAX; pass++) {
+            TreeReplacement replacement = new TreeReplacement(wanted);
+            drive(() -> replacement.work(
+                    facts.state().tree(),
+                    facts.state().pending(),
+                    COMPARISONS_PER_TASK,
+                    proposals::hasCredit,
+                    txn -> propose.propose(propose.nextHeader(0, 0), txn)));
+            long zxid = awaitApplied();
+            if (replacement.changes() == 0) {
+                return zxid;
+            }
+        }
+        throw new ServerBusyException(
+                "clients wrote to this server during the restore, so the data is a mix of their writes and"
+                        + " the snapshot. Block client access and restore again");
+    }
+
+    /** Runs a step on the state thread repeatedly until it returns false. */
+    private void drive(BooleanSupplier step) {
+        boolean more = true;
+        while (more) {
+            more = inspection.callOnStateThread(() -> {
+                requireLead();
+                return step.getAsBoolean();
+            });
+            if (more && !inspection.callOnStateThread(() -> proposals.hasCredit())) {
+                pause.run();
+            }
+        }
+    }
+
+    private void requireLead() {
+        if (!facts.role().leads()) {
+            throw new ServerBusyException(
+                    "a restore must run on the leader, which replicates the data to every member; the mode"
+                            + " of this server is: "
+                            + facts.mode());
+        }
+        if (core.diskSpace.isLow()) {
+            throw new ServerBusyException("not enough free disk space to restore");
+        }
+    }
+
+    /**
+     * Proposes closing sessions as if they had expired, while credits last. Returns whether any sessions remain to be
+     * closed.
+     */
+    private boolean endSessions(Deque<Long> sessions) {
+        while (!sessions.isEmpty() && proposals.hasCredit()) {
+            long id = sessions.remove();
+            Session<ClientConnection> session = facts.state().sessions().find(id);
+            if (session != null && !session.isClosing()) {
+                session.on(SessionEvent.CLOSE_REQUESTED);
+                propose.propose(
+                        propose.nextHeader(id, 0),
+                        CloseSessionOperation.end(facts.state().pending(), id));
+            }
+        }
+        return !sessions.isEmpty();
+    }
+
+    /** Waits until all transactions proposed so far are applied, and returns the zxid of the last one. */
+    private long awaitApplied() {
+        long last = inspection.callOnStateThread(() -> proposals.lastZxid());
+        while (inspection.callOnStateThread(() -> {
+            requireLead();
+            return proposals.isInFlight(last);
+        })) {
+            pause.run();
+        }
+        return last;
+    }
+}

@@ -1,0 +1,277 @@
+package io.zookit.pipeline;
+
+import io.zookit.monitoring.LimitViolations;
+import io.zookit.monitoring.audit.AuditedWrites;
+import io.zookit.operation.DataLimit;
+import io.zookit.operation.EventAccess;
+import io.zookit.operation.Extensions;
+import io.zookit.operation.RequestLimits;
+import io.zookit.persistence.Recovery;
+import io.zookit.pipeline.auth.AccessPlugins;
+import io.zookit.pipeline.connection.RunQueue;
+import io.zookit.pipeline.limits.ConnectRateLimiter;
+import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.limits.TokenBucket;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.monitor.HeapMonitor;
+import io.zookit.pipeline.schedule.RequestRing;
+import io.zookit.pipeline.session.ConnectResponder;
+import io.zookit.pipeline.session.SessionTracker;
+import io.zookit.pipeline.setup.ConsensusHooks;
+import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.SessionRecovery;
+import io.zookit.pipeline.snapshot.SnapshotOptions;
+import io.zookit.pipeline.snapshot.Snapshots;
+import io.zookit.pipeline.stage.accept.ClientPort;
+import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.apply.DigestLog;
+import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
+import io.zookit.pipeline.stage.commit.CommitStage;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.pipeline.stage.log.LogGrowthCounter;
+import io.zookit.pipeline.stage.log.LogQueue;
+import io.zookit.pipeline.stage.log.LogThread;
+import io.zookit.pipeline.stage.prepare.WriteProposer;
+import io.zookit.pipeline.stage.propose.ContainerReaper;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
+import io.zookit.pipeline.stage.propose.ProposeStage;
+import io.zookit.pipeline.stage.propose.TxnFactory;
+import io.zookit.pipeline.stage.reply.ReadExecutor;
+import io.zookit.pipeline.stage.reply.ReplyStage;
+import io.zookit.pipeline.stage.reply.RequestObserver;
+import io.zookit.pipeline.stage.reply.ResponseRecorder;
+import io.zookit.pipeline.stage.reply.ResponseSequencer;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.CycleClock;
+import io.zookit.pipeline.thread.StateExecutor;
+import io.zookit.pipeline.thread.StateTaskQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds the components that are the same on every server, each after those that it calls. A {@link Replication} is built on them, and a
+ * {@link Pipeline} then adds the stages that take requests from clients.
+ */
+public final class PipelineCore {
+    private static final Logger LOG = LoggerFactory.getLogger(PipelineCore.class);
+
+    public final PipelineParts parts;
+
+    /** The options at startup. */
+    public final PipelineOptions options;
+
+    public final ServerContext server;
+    public final AccessPlugins access;
+
+    // Scheduling.
+    public final StateExecutor executor;
+    public final StateTaskQueue tasks;
+    public final CycleClock cycleClock = new CycleClock();
+    public final RunQueue runQueue = new RunQueue();
+
+    // Limits.
+    public final LimitViolations violations;
+    public final DataLimit dataLimit;
+    public final MemoryAccount memory;
+    public final HeapMonitor heap;
+    public final DiskSpaceMonitor diskSpace;
+    public final ConnectRateLimiter connectRate;
+
+    // From the client.
+    public final ClientPort port;
+    public final AuthenticateStage authenticate;
+
+    // To the log.
+    public final LogThread log;
+    public final OutstandingProposals proposals;
+    public final TxnFactory txnFactory;
+    public final ProposeStage propose;
+    public final WriteProposer proposer;
+    public final ContainerReaper reaper;
+    public final CommitStage commit;
+    public final DigestLog digests;
+    public final Snapshots snapshots;
+
+    // To the client.
+    public final ReplyStage replies;
+    public final ReadExecutor reads;
+    public final ResponseSequencer responses;
+    public final AuditedWrites audit;
+
+    final RequestRing ring;
+    final RequestObserver observer;
+    final AtomicInteger openConnections = new AtomicInteger();
+
+    /** The components schedule cycles, and a cycle calls them all, so the pipeline sets this last. */
+    private BooleanSupplier cycle = () -> false;
+
+    private volatile boolean stopped;
+
+    public PipelineCore(
+            PipelineParts parts,
+            PipelineOptions options,
+            ServerContext server,
+            Recovery.Recovered<SessionRecovery> recovered,
+            AccessPlugins access,
+            ConsensusHooks consensus,
+            RequestObserver observer) {
+        this.parts = parts;
+        this.options = options;
+        this.server = server;
+        this.access = access;
+        this.observer = observer;
+        ReplicaState state = server.state();
+        Limits limits = options.limits();
+        executor = new StateExecutor(this::runCycle, parts.transport());
+        tasks = new StateTaskQueue(executor::schedule);
+
+        violations = new LimitViolations(parts.clock());
+        dataLimit = new DataLimit(violations);
+        dataLimit.error(limits.capacityError());
+        memory = new MemoryAccount(options.memory());
+        LogGrowthCounter growth = new LogGrowthCounter(recovered.replayed(), recovered.replayedBytes());
+        diskSpace = new DiskSpaceMonitor(parts.storage(), growth, limits.freeSpace(), () -> Snapshots.dataBytes(state));
+        connectRate = new ConnectRateLimiter(new TokenBucket(limits.connections(), parts.random()), violations);
+
+        log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), this::fail);
+        snapshots = new Snapshots(
+                server,
+                diskSpace,
+                parts.storage(),
+                growth,
+                log::requestRoll,
+                log::syncedZxid,
+                executor::schedule,
+                consensus.snapshotTaken(),
+                parts.workers(),
+                parts.random(),
+                new SnapshotOptions(options.snapshots(), options.retention(), options.digest()));
+        snapshots.recoveredBlocks(recovered.fromBlocks());
+        heap = new HeapMonitor(limits.sizes().heap(), state, dataLimit, memory, snapshots::retainedBytesMax);
+        RequestLimits requestLimits = limits.requests(heap::watchBytesMax, violations);
+
+        replies = new ReplyStage(
+                server.statistics(),
+                memory,
+                violations,
+                limits.requiredSchemes().contains(AuthenticateStage.SASL));
+        audit = new AuditedWrites(parts.audit(), access.control());
+        ResponseRecorder recorder = new ResponseRecorder(server, cycleClock, observer);
+        reads = new ReadExecutor(server, access.control(), replies, recorder, memory, requestLimits);
+        responses = new ResponseSequencer(state, reads, replies, recorder, memory, runQueue, audit);
+
+        int credits = options.logRingSize() - LogQueue.SPARE_SLOTS;
+        proposals = new OutstandingProposals(server, memory, credits, growth, recovered.lastZxid());
+        txnFactory = new TxnFactory(
+                state,
+                access.control(),
+                requestLimits,
+                dataLimit,
+                options.extendedTypes(),
+                options.frameBytesMax(),
+                consensus.reconfig());
+        propose = new ProposeStage(server, parts.consensus(), proposals, options.digest(), log.records());
+        proposer = new WriteProposer(txnFactory, propose, proposals, responses);
+        reaper = new ContainerReaper(server, proposals, propose, options.reaperPolicy());
+        commit = new CommitStage(executor::schedule, recovered.lastZxid());
+        digests = new DigestLog(options.digest());
+
+        port = new ClientPort(parts.transport(), parts.workers());
+        ring = new RequestRing(options.requestRingSize());
+        authenticate = new AuthenticateStage(
+                ring.ring(),
+                executor,
+                access.schemes(),
+                access.grants(),
+                parts.clock(),
+                options.authTimeoutMillis(),
+                parts.threads().apply("auth"));
+    }
+
+    /** Creates the tracker of session timeouts, for a {@link Replication}. */
+    public SessionTracker newTracker(SessionTracker.ActivityListener activity) {
+        return new SessionTracker(server, parts.expiry(), activity, proposals, propose, replies);
+    }
+
+    /** Creates the writer of connect responses, for a {@link Replication}. */
+    public ConnectResponder newResponder(SessionTracker tracker) {
+        return new ConnectResponder(server, parts.passwords(), tracker, proposals, responses, replies);
+    }
+
+    /** Creates the APPLY stage, for a {@link Replication}. */
+    public ApplyStage newApplyStage(ApplyStage.Listener listener) {
+        EventAccess events = new EventAccess(access.control(), violations);
+        return new ApplyStage(server, proposals, responses, listener, events, digests, parts.audit());
+    }
+
+    /**
+     * Registers the operations of the extension plugins, for a {@link Replication}.
+     *
+     * @param announced whether clients may discover them
+     */
+    public Extensions newExtensions(BooleanSupplier announced) {
+        AtomicBoolean failedBefore = new AtomicBoolean();
+        return new Extensions(parts.extensions(), options.frameBytesMax(), announced, (name, failure) -> {
+            if (failedBefore.getAndSet(true)) {
+                LOG.debug("Protocol extension {} failed", name, failure);
+            } else {
+                LOG.warn(
+                        "Protocol extension {} failed; rejecting the request. Further failures are logged at DEBUG level",
+                        name,
+                        failure);
+            }
+        });
+    }
+
+    /** Returns the number of open connections, excluding those that the server has closed. Thread-safe. */
+    public int connectionCount() {
+        return openConnections.get();
+    }
+
+    void reload(PipelineOptions changed) {
+        Limits limits = changed.limits();
+        memory.limits(changed.memory());
+        dataLimit.error(limits.capacityError());
+        heap.heap(limits.sizes().heap());
+        connectRate.rate(limits.connections());
+        RequestLimits requestLimits = limits.requests(heap::watchBytesMax, violations);
+        reads.limits(requestLimits);
+        txnFactory.limits(requestLimits);
+    }
+
+    /** @param work runs one cycle, and returns whether it has left work for the next */
+    void cycle(BooleanSupplier work) {
+        cycle = work;
+    }
+
+    private void runCycle() {
+        try {
+            if (!stopped && cycle.getAsBoolean()) {
+                executor.continueLater();
+            }
+        } catch (RuntimeException | Error bug) {
+            fail("the request pipeline", bug);
+        }
+    }
+
+    /** Stops the cycles and the log, and reports an error that the server cannot survive. Thread-safe. */
+    public void fail(String where, Throwable cause) {
+        stop();
+        log.queue().end();
+        parts.fatal().stop(where, cause);
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    /** Returns whether the state thread runs no more cycles. Thread-safe. */
+    public boolean isStopped() {
+        return stopped;
+    }
+}

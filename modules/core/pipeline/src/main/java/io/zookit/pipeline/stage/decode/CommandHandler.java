@@ -1,0 +1,17 @@
+package io.zookit.pipeline.stage.decode;
+
+import io.zookit.monitoring.words.FourLetterCommand;
+import io.zookit.monitoring.words.FourLetterCommands;
+import io.zookit.pipeline.connection.ClientConnection;
+
+/** Serves the connections that begin with a four-letter command instead of a frame. */
+public interface CommandHandler {
+    /** Returns the commands that are recognized. */
+    FourLetterCommands commands();
+
+    /** Starts a command, and closes its connection after the response. Called on the state thread. */
+    void submit(ClientConnection connection, FourLetterCommand command);
+
+    /** Returns whether a response to the connection is in progress. Called on the state thread. */
+    boolean isResponding(ClientConnection connection);
+}
