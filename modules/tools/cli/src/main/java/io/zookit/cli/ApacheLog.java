@@ -83,7 +83,7 @@ final class ApacheLog implements AutoCloseable {
         } catch (IOException failure) {
             in.close();
             if (failure instanceof EOFException) {
-                throw new ToolException(path + ": the file header is truncated", Main.EXIT_FINDINGS);
+                throw new ToolException(path + ": the file header is truncated", ExitCodes.FINDINGS);
             }
             throw failure;
         }

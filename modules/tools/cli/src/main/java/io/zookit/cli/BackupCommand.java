@@ -6,16 +6,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Takes a backup of a running ensemble. */
 @Command(
@@ -23,13 +18,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Back up the znodes of a running ensemble to a file, consistent at one zxid, without blocking writes.",
         mixinStandardHelpOptions = true)
-final class BackupCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+final class BackupCommand extends ToolCommand {
     @Mixin
     private ServerOptions server = new ServerOptions();
 
@@ -52,18 +41,18 @@ final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Main tools = Console.require(main);
-        CommandLine line = Console.require(spec).commandLine();
-        TerminalProgress progress = new TerminalProgress(line.getErr(), tools.properties(), "znodes read");
-        Backup backup = new Backup(server.connection(servers, tools.properties(), line), Clock.systemUTC(), progress);
-        try (BackupFile target = BackupFile.toWrite(file, tools.properties())) {
+        ToolContext context = context();
+        CommandLine line = commandLine();
+        TerminalProgress progress = new TerminalProgress(line.getErr(), context.properties(), "znodes read");
+        Backup backup = new Backup(server.connection(servers, context.properties(), line), Clock.systemUTC(), progress);
+        try (BackupFile target = BackupFile.toWrite(file, context)) {
             BackupSummary summary = backup.take(path, target.path());
             progress.end();
-            target.publish();
+            target.publish(context.standardOutput());
             PrintWriter out = target.isPipe() ? line.getErr() : line.getOut();
             out.println(BackupText.of(summary) + (target.isPipe() ? "" : ", now in " + file));
             out.flush();
         }
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +25,13 @@ final class BackupFile implements AutoCloseable {
     }
 
     /** Returns the file to read. For {@code -}, reads standard input to its end. */
-    static BackupFile toRead(Path named, Map<String, String> properties) throws IOException {
+    static BackupFile toRead(Path named, ToolContext context) throws IOException {
         if (!named.toString().equals(PIPE)) {
             return new BackupFile(named, null);
         }
-        BackupFile file = temporary("standard-input", properties);
+        BackupFile file = temporary("standard-input", context);
         try {
-            Files.copy(Main.standardInput(), file.path);
+            Files.copy(context.standardInput(), file.path);
         } catch (IOException failure) {
             file.close();
             throw unusableDirectory(failure);
@@ -41,19 +40,19 @@ final class BackupFile implements AutoCloseable {
     }
 
     /** Returns the file to write. {@link #publish} must follow when it is complete. */
-    static BackupFile toWrite(Path named, Map<String, String> properties) {
+    static BackupFile toWrite(Path named, ToolContext context) {
         if (!named.toString().equals(PIPE)) {
             return new BackupFile(named, null);
         }
-        if ("true".equals(properties.get("zookit.screen"))) {
+        if (context.isOutputTerminal()) {
             throw new ToolException(
-                    "A backup is binary. Redirect standard output, or specify a file.", Main.EXIT_INVALID);
+                    "A backup is binary. Redirect standard output, or specify a file.", ExitCodes.INVALID);
         }
-        return temporary("standard-output", properties);
+        return temporary("standard-output", context);
     }
 
-    private static BackupFile temporary(String name, Map<String, String> properties) {
-        String parent = properties.getOrDefault(DIRECTORY_VARIABLE, "");
+    private static BackupFile temporary(String name, ToolContext context) {
+        String parent = context.properties().getOrDefault(DIRECTORY_VARIABLE, "");
         try {
             // Only the owner can enter a temporary directory.
             Path directory = parent.isEmpty()
@@ -82,9 +81,8 @@ final class BackupFile implements AutoCloseable {
     }
 
     /** Copies the backup to standard output, if that is its destination. */
-    void publish() throws IOException {
+    void publish(PrintStream out) throws IOException {
         if (isPipe()) {
-            PrintStream out = Main.standardOutput();
             Files.copy(path, out);
             if (out.checkError()) {
                 throw new ToolException("Cannot write to standard output. The backup is incomplete.");

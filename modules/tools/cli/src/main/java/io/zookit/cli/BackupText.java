@@ -11,7 +11,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Output and help text shared by the backup commands. */
@@ -33,7 +32,7 @@ final class BackupText {
      *
      * @return the exit code, or {@code null} if the argument is not a backup file
      */
-    static @Nullable Integer verify(String place, Map<String, String> properties, PrintWriter out) {
+    static @Nullable Integer verify(String place, ToolContext context, PrintWriter out) {
         Path file;
         try {
             file = Path.of(place);
@@ -41,15 +40,15 @@ final class BackupText {
             // On Windows, STORAGE:DATADIR is not a valid path.
             return null;
         }
-        try (BackupFile source = BackupFile.toRead(file, properties)) {
+        try (BackupFile source = BackupFile.toRead(file, context)) {
             if (!source.isPipe() && !BackupReader.mayBeBackup(file)) {
                 return null;
             }
             out.println("backup: valid, " + of(BackupReader.verify(source.path())));
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         } catch (DamagedBackupException damaged) {
             out.println("backup: INVALID: " + damaged.getMessage());
-            return Main.EXIT_FINDINGS;
+            return ExitCodes.FINDINGS;
         } catch (IOException e) {
             throw new ToolException(file + " cannot be read: " + e);
         }

@@ -18,15 +18,11 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Runs the validations of startup on a configuration, without starting a server. */
 @Command(
@@ -38,16 +34,10 @@ import picocli.CommandLine.Spec;
         footer =
                 "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, 2 it would not start.",
         mixinStandardHelpOptions = true)
-final class CheckConfigCommand implements Callable<Integer> {
+final class CheckConfigCommand extends ToolCommand {
     /** A password inside another value, such as a database URL. */
     private static final Pattern EMBEDDED_CREDENTIALS =
             Pattern.compile("(?i)(password|pwd|secret|token)=|://[^/@:]*:[^/@]*@");
-
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     @Parameters(
             index = "0",
@@ -82,39 +72,39 @@ final class CheckConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
-        Main tools = Console.require(main);
+        PrintWriter out = out();
+        ToolContext context = context();
         if (file.isEmpty()) {
-            file = tools.properties().getOrDefault("zookit.config", "zoo.cfg");
+            file = context.properties().getOrDefault("zookit.config", "zoo.cfg");
         }
         if (oldBuild == null && !configOnly) {
             // The data does not record which build wrote it. Scripts parse the standard output.
-            PrintWriter err = Console.require(spec).commandLine().getErr();
+            PrintWriter err = err();
             err.println("If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
             err.flush();
         }
-        Config config = Config.read(List.of(file), tools.properties());
+        Config config = Config.read(List.of(file), context.properties());
         StartupCheck check = configOnly
-                ? StartupCheck.ofConfiguration(config, tools.pluginSource())
-                : StartupCheck.onThisMachine(config, tools.pluginSource());
+                ? StartupCheck.ofConfiguration(config, context.pluginSource())
+                : StartupCheck.onThisMachine(config, context.pluginSource());
         List<Problem> problems = new ArrayList<>(check.problems());
         if (oldBuild == null && Problem.errorsOf(problems).isEmpty()) {
             problems.addAll(MigrationNotes.unlessMigrated(config));
         }
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
             // Scripts parse the standard output.
-            MemoryReport.print(config, Console.require(spec).commandLine().getErr());
+            MemoryReport.print(config, err());
             problems.addAll(ListenAddressCheck.run(config));
-            compareStorages(new DataLocation(file, config), tools, problems);
-            problems.addAll(DataCheck.problems(new DataLocation(file, config), tools));
+            compareStorages(new DataLocation(file, config), context, problems);
+            problems.addAll(DataCheck.problems(new DataLocation(file, config), context));
             if (!skipDataSize) {
-                DataLimitCheck.run(new DataLocation(file, config), ServerHeap.of(config), tools)
+                DataLimitCheck.run(new DataLocation(file, config), ServerHeap.of(config), context)
                         .ifPresent(problems::add);
             }
         }
         // Print the settings only if the file could be read, which is when the entry config.file is present.
         if (effective && config.entry("config.file").isPresent()) {
-            Plugins.effectiveSettings(config, tools.pluginSource())
+            Plugins.effectiveSettings(config, context.pluginSource())
                     .forEach(entry -> out.println(entry.key() + "=" + masked(entry) + "  # " + origin(entry)));
         }
         if (oldBuild != null && config.entry("config.file").isPresent()) {
@@ -124,8 +114,8 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
 
     /** Returns the problems of the file and its plugins. */
-    static List<Problem> problems(String file, Main tools) {
-        return StartupCheck.ofConfiguration(Config.read(List.of(file), tools.properties()), tools.pluginSource())
+    static List<Problem> problems(String file, ToolContext context) {
+        return StartupCheck.ofConfiguration(Config.read(List.of(file), context.properties()), context.pluginSource())
                 .problems();
     }
 
@@ -147,11 +137,11 @@ final class CheckConfigCommand implements Callable<Integer> {
      * Reports an error if another storage plugin holds newer data than the configured one, because the server would
      * refuse to start. The stored data is opened only if another storage plugin has data too.
      */
-    private static void compareStorages(DataLocation place, Main tools, List<Problem> problems) {
+    private static void compareStorages(DataLocation place, ToolContext context, List<Problem> problems) {
         try {
             if (!place.directories().stream().allMatch(Files::isDirectory)
                     || place.interruptedRepair().isPresent()
-                    || comparison(place, tools).others().isEmpty()) {
+                    || comparison(place, context).others().isEmpty()) {
                 return;
             }
             if (isClientPortInUse(place.config())) {
@@ -160,15 +150,16 @@ final class CheckConfigCommand implements Callable<Integer> {
                                 + " client port is in use and a running server's files must not be opened."));
                 return;
             }
-            if (!place.holdsData(tools)) {
+            if (!place.holdsData(context)) {
                 problems.add(Problem.error("the storage " + place.storage() + " is empty, but "
-                        + String.join(" and ", comparison(place, tools).others().keySet())
+                        + String.join(
+                                " and ", comparison(place, context).others().keySet())
                         + " has data below dataDir. Choose that storage with plugin.storage, or convert the data"
                         + " (bin/zkTool.sh convert)."));
                 return;
             }
-            try (DataLocation.Opened opened = place.read(tools)) {
-                newerData(place, opened.storage(), tools).forEach(finding -> problems.add(Problem.error(finding)));
+            try (DataLocation.Opened opened = place.read(context)) {
+                newerData(place, opened.storage(), context).forEach(finding -> problems.add(Problem.error(finding)));
             }
         } catch (IOException | StorageException e) {
             problems.add(Problem.warning("the storages below dataDir were not compared: " + e.getMessage()));
@@ -192,16 +183,16 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
 
     /** Returns the errors that startup would report for other storage plugins of this server that hold newer data. */
-    static List<String> newerData(DataLocation place, Storage chosen, Main tools) {
+    static List<String> newerData(DataLocation place, Storage chosen, ToolContext context) {
         try {
-            return comparison(place, tools).newerThan(chosen);
+            return comparison(place, context).newerThan(chosen);
         } catch (IOException unreadable) {
             return List.of("data: " + unreadable);
         }
     }
 
-    private static StorageComparison comparison(DataLocation place, Main tools) {
-        return new StorageComparison(place.config(), other -> new DataLocation(place.text(), other).load(tools));
+    private static StorageComparison comparison(DataLocation place, ToolContext context) {
+        return new StorageComparison(place.config(), other -> new DataLocation(place.text(), other).load(context));
     }
 
     private static int report(List<Problem> problems, List<String> joinProblems, PrintWriter out) {
@@ -211,13 +202,13 @@ final class CheckConfigCommand implements Callable<Integer> {
         int exitCode;
         if (errors > 0) {
             out.println("a server would not start: " + errors + (errors == 1 ? " error" : " errors"));
-            exitCode = Main.EXIT_INVALID;
+            exitCode = ExitCodes.INVALID;
         } else if (!joinProblems.isEmpty()) {
             out.println("a server would start with it, but could not join its ensemble");
-            exitCode = Main.EXIT_FINDINGS;
+            exitCode = ExitCodes.FINDINGS;
         } else {
             out.println("a server would start with it");
-            exitCode = Main.EXIT_NORMAL;
+            exitCode = ExitCodes.NORMAL;
         }
         out.flush();
         return exitCode;

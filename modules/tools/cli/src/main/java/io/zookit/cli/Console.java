@@ -1,5 +1,6 @@
 package io.zookit.cli;
 
+import io.zookit.model.Escapes;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.UnchangedStorage;
 import java.io.PrintWriter;
@@ -15,6 +16,11 @@ final class Console {
             throw new IllegalStateException("picocli fills in the fields before it calls");
         }
         return filledIn;
+    }
+
+    /** Returns why a member has failed, as a clause that is safe to print. */
+    static String reason(Exception failure) {
+        return Escapes.unprintable(String.valueOf(failure.getMessage())).replaceFirst("[. ]+$", "");
     }
 
     static void printRepairs(DataLocation.Opened opened, PrintWriter out) {

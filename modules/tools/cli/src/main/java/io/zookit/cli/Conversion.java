@@ -38,7 +38,7 @@ final class Conversion {
             StoredValues.COMMITTED,
             StoredValues.POSITION);
 
-    private final Main tools;
+    private final ToolContext context;
     private final DataLocation origin;
     private final DataLocation target;
     private final boolean setAside;
@@ -46,8 +46,8 @@ final class Conversion {
     /** The actions that restore the target, most recent first. */
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
-    Conversion(Main tools, DataLocation origin, DataLocation target, boolean setAside, PrintWriter out) {
-        this.tools = tools;
+    Conversion(ToolContext context, DataLocation origin, DataLocation target, boolean setAside, PrintWriter out) {
+        this.context = context;
         this.origin = origin;
         this.target = target;
         this.setAside = setAside;
@@ -120,7 +120,7 @@ final class Conversion {
             out.println("a server with plugin.storage=" + origin.storage()
                     + " will not start on the converted source data");
         }
-        if (origin.storage().equals(StoredFile.APACHE_STORAGE)
+        if (origin.storage().equals(DataLocation.APACHE_STORAGE)
                 && !target.storage().equals(origin.storage())) {
             origin.paths()
                     .forEach(folder -> out.println("WARNING: " + folder
@@ -153,17 +153,17 @@ final class Conversion {
             }
         }
         StoredState state = StoredState.of(source);
-        state.remarks().forEach(remark -> out.println("note: " + remark));
+        state.warnings().forEach(warning -> out.println("note: " + warning));
         out.println("read " + Zxid.text(state.zxid()) + " from " + source.location());
         out.flush();
         List<Path> keptIn = List.of();
-        if (setAside && target.holdsData(tools)) {
+        if (setAside && target.holdsData(context)) {
             DirectoryRenames old = DirectoryRenames.of(
                     target, Surroundings.ofMachine("tool").clock().wallMillis());
             undo.push(old::restore);
             keptIn = old.folders();
         }
-        DataLocation.Opened copy = target.openEmpty(tools);
+        DataLocation.Opened copy = target.openEmpty(context);
         undo.push(copy::undo);
         write(state, source, copy.storage());
         return new Written(Sum.of(state), copy, keptIn);
@@ -172,7 +172,7 @@ final class Conversion {
     private void write(StoredState state, Storage source, Storage copy) {
         // Omit the digest in Apache ZooKeeper's format, because with digest.enabled=false Apache ZooKeeper cannot read
         // a snapshot that has one.
-        boolean withDigest = !target.storage().equals(StoredFile.APACHE_STORAGE);
+        boolean withDigest = !target.storage().equals(DataLocation.APACHE_STORAGE);
         Progress progress = new Progress(out, "znodes written");
         try (SnapshotWriter writer = copy.snapshots().write(state.zxid())) {
             state.writeTo(writer, progress, withDigest);

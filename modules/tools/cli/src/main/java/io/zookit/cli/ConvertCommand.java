@@ -3,15 +3,10 @@ package io.zookit.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Copies data from one storage plugin to another: the state as one snapshot, plus the metadata values. The copy is read
@@ -24,14 +19,8 @@ import picocli.CommandLine.Spec;
                 "Copy data from one storage to another, which must be empty. The source is preserved. If both are in"
                         + " one data directory, the source is marked so that a server does not start on the outdated data.",
         mixinStandardHelpOptions = true)
-final class ConvertCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
-    @Parameters(index = "0", paramLabel = "FROM", description = "The source: " + Main.PLACE)
+final class ConvertCommand extends ToolCommand {
+    @Parameters(index = "0", paramLabel = "FROM", description = "The source: " + DataLocation.HELP)
     private String from = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "The destination, in the same form.")
@@ -51,30 +40,30 @@ final class ConvertCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Main tools = Console.require(main);
-        PrintWriter out = Console.require(spec).commandLine().getOut();
+        ToolContext context = context();
+        PrintWriter out = out();
         if (format != null && !List.of("records", "blocks").contains(format)) {
-            throw new ToolException("--snapshot-format must be records or blocks, not " + format, Main.EXIT_INVALID);
+            throw new ToolException("--snapshot-format must be records or blocks, not " + format, ExitCodes.INVALID);
         }
         if (to == null && (format == null || setAside)) {
-            throw new ParameterException(Console.require(spec).commandLine(), "Missing required parameter: 'TO'");
+            throw invalid("Missing required parameter: 'TO'");
         }
-        DataLocation target = DataLocation.parse(to == null ? from : to, tools);
+        DataLocation target = DataLocation.parse(to == null ? from : to, context);
         if (format != null) {
             target = SnapshotConversion.withFormat(target, format);
         }
-        DataLocation origin = DataLocation.parse(from, tools);
+        DataLocation origin = DataLocation.parse(from, context);
         // Only a conversion within one server's directories writes to the source.
         boolean writesSource = to == null || origin.isBeside(target);
-        try (DataLocation.Opened source = writesSource ? origin.open(tools) : origin.readComplete(tools)) {
+        try (DataLocation.Opened source = writesSource ? origin.open(context) : origin.readComplete(context)) {
             Console.printRepairs(source, out);
             if (to == null && format != null) {
-                return new SnapshotConversion(tools, target, format, out).run(source.storage())
-                        ? Main.EXIT_NORMAL
-                        : Main.EXIT_FINDINGS;
+                return new SnapshotConversion(context, target, format, out).run(source.storage())
+                        ? ExitCodes.NORMAL
+                        : ExitCodes.FINDINGS;
             }
-            new Conversion(tools, origin, target, setAside, out).run(source.storage());
+            new Conversion(context, origin, target, setAside, out).run(source.storage());
         }
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 }

@@ -31,9 +31,9 @@ final class DataCheck implements AutoCloseable {
     private final boolean open;
 
     /** Opens the storage, and checks the values and the end of the log. */
-    DataCheck(DataLocation place, Main tools) {
+    DataCheck(DataLocation place, ToolContext context) {
         options = IntegritySettings.of(place.config());
-        Storage files = place.load(tools);
+        Storage files = place.load(context);
         Optional<Storage> view = files.readOnlyView();
         storage = view.orElseGet(() -> new UnchangedStorage(files));
         closer = view.isPresent()
@@ -59,23 +59,23 @@ final class DataCheck implements AutoCloseable {
     }
 
     /** Returns what the startup would report about the stored data, if that can be checked without opening the storage. */
-    static List<Problem> problems(DataLocation place, Main tools) {
+    static List<Problem> problems(DataLocation place, ToolContext context) {
         Optional<String> interrupted = place.interruptedRepair();
         if (interrupted.isPresent()) {
             return List.of(Problem.warning(interrupted.get()));
         }
-        if (!place.hasFolder() || place.load(tools).readOnlyView().isEmpty()) {
+        if (!place.hasFolder() || place.load(context).readOnlyView().isEmpty()) {
             return List.of();
         }
-        List<Problem> problems = readProblems(place, tools);
+        List<Problem> problems = readProblems(place, context);
         for (int read = 1; read < READS && !problems.isEmpty(); read++) {
-            problems = readProblems(place, tools);
+            problems = readProblems(place, context);
         }
         return problems;
     }
 
-    private static List<Problem> readProblems(DataLocation place, Main tools) {
-        try (DataCheck data = new DataCheck(place, tools)) {
+    private static List<Problem> readProblems(DataLocation place, ToolContext context) {
+        try (DataCheck data = new DataCheck(place, context)) {
             data.readState();
             return data.found.stream()
                     .map(damage -> data.stopsStartup(damage)

@@ -2,25 +2,15 @@ package io.zookit.cli;
 
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Base class of the commands that work on the stored data of one server. It opens the storage for the duration of the
  * command.
  */
-abstract class DataCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
-    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + Main.PLACE)
+abstract class DataCommand extends ToolCommand {
+    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + DataLocation.HELP)
     private String place = "";
 
     /**
@@ -36,7 +26,7 @@ abstract class DataCommand implements Callable<Integer> {
      * @return the exit code, or {@code null} if the storage has to be opened
      */
     @Nullable
-    Integer runBeside(DataLocation data, Main tools, PrintWriter out) {
+    Integer runWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
         return null;
     }
 
@@ -60,16 +50,16 @@ abstract class DataCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         checkOptions();
-        PrintWriter out = Console.require(spec).commandLine().getOut();
+        PrintWriter out = out();
 
-        Main tools = Console.require(main);
-        DataLocation data = DataLocation.parse(place, tools);
-        Integer done = runBeside(data, tools, out);
+        ToolContext context = context();
+        DataLocation data = DataLocation.parse(place, context);
+        Integer done = runWithoutOpening(data, context, out);
         if (done != null) {
             out.flush();
             return done;
         }
-        try (DataLocation.Opened opened = writes() ? data.open(tools) : data.read(tools)) {
+        try (DataLocation.Opened opened = writes() ? data.open(context) : data.read(context)) {
             Console.printRepairs(opened, out);
             return run(opened.storage(), out);
         } finally {

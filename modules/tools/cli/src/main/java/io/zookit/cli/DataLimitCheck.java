@@ -21,7 +21,7 @@ final class DataLimitCheck {
     private DataLimitCheck() {}
 
     /** Returns a warning if the data is near or above the limit, or a note if it cannot be read. */
-    static Optional<Problem> run(DataLocation place, ServerHeap heap, Main tools) {
+    static Optional<Problem> run(DataLocation place, ServerHeap heap, ToolContext context) {
         long limit = heap.dataLimitBytes(place.config());
         try {
             boolean hasData = StorageOwnership.isStandard(place.storage())
@@ -38,7 +38,7 @@ final class DataLimitCheck {
             }
             HeapLayout layout = new HeapLayout(heap.compressedReferences(), heap.regionBytes());
             return finding(
-                    StorageCopy.read(place, tools, false, copy -> StoredState.of(copy)
+                    StorageCopy.read(place, context, StorageCopy.Scope.NEWEST_STATE, copy -> StoredState.of(copy)
                             .tree()
                             .heapBytes(layout)),
                     limit,

@@ -33,19 +33,25 @@ import java.util.regex.Pattern;
  * @param config the configuration of a server that uses this data
  */
 record DataLocation(String text, Config config) {
+    /** The help text of a parameter that specifies a location. */
+    static final String HELP = "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
+
+    /** The id of the storage plugin that uses Apache ZooKeeper's file format. */
+    static final String APACHE_STORAGE = "files";
+
     private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
 
     /**
      * @param text {@code [STORAGE:]FILE} for a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the
      *     default storage is the configured one, or the one with the newest data in the directories
      */
-    static DataLocation parse(String text, Main main) {
+    static DataLocation parse(String text, ToolContext context) {
         Matcher form = FORM.matcher(ofDirectories(text));
         if (!form.matches() || hasRoot(form.group())) {
-            return new DataLocation(text, Config.read(List.of(text), main.properties()));
+            return new DataLocation(text, Config.read(List.of(text), context.properties()));
         }
         if (form.group(3) == null && Files.isRegularFile(Path.of(form.group(2)))) {
-            DataLocation configured = new DataLocation(text, Config.read(List.of(form.group(2)), main.properties()));
+            DataLocation configured = new DataLocation(text, Config.read(List.of(form.group(2)), context.properties()));
             return configured.storage().equals(form.group(1))
                     ? configured
                     : configured.withStorage(text, form.group(1));
@@ -124,14 +130,14 @@ record DataLocation(String text, Config config) {
      *
      * @throws ToolException if there is no data
      */
-    Opened read(Main main) {
+    Opened read(ToolContext context) {
         requireDirectories();
-        return requireData(openAny(new UnchangedStorage(load(main))));
+        return requireData(openAny(new UnchangedStorage(load(context))));
     }
 
     /** Like {@link #read}, but fails if the log lacks a write that was durable, as the startup would. */
-    Opened readComplete(Main main) {
-        Opened opened = read(main);
+    Opened readComplete(ToolContext context) {
+        Opened opened = read(context);
         try {
             Storage storage = opened.storage();
             Optional<Damage> shortened = new IntegrityCheck(storage, IntegritySettings.of(config))
@@ -148,9 +154,9 @@ record DataLocation(String text, Config config) {
     }
 
     /** Like {@link #readComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
-    Opened open(Main main) {
-        readComplete(main).close();
-        return requireData(openAny(load(main)));
+    Opened open(ToolContext context) {
+        readComplete(context).close();
+        return requireData(openAny(load(context)));
     }
 
     private Opened requireData(Opened opened) {
@@ -198,11 +204,11 @@ record DataLocation(String text, Config config) {
      *
      * @throws ToolException if it has data; nothing is changed in that case
      */
-    Opened openEmpty(Main main) {
-        if (hasFolder() && holdsData(main)) {
+    Opened openEmpty(ToolContext context) {
+        if (hasFolder() && holdsData(context)) {
             throw notEmpty();
         }
-        Opened opened = openAny(load(main));
+        Opened opened = openAny(load(context));
         if (!opened.isEmpty()) {
             opened.close();
             throw notEmpty();
@@ -217,8 +223,8 @@ record DataLocation(String text, Config config) {
     }
 
     /** Returns whether this storage has data here. The data must not be in use. */
-    boolean holdsData(Main main) {
-        Opened opened = openAny(new UnchangedStorage(load(main)));
+    boolean holdsData(ToolContext context) {
+        Opened opened = openAny(new UnchangedStorage(load(context)));
         if (opened.isEmpty()) {
             opened.undo();
             return false;
@@ -242,8 +248,8 @@ record DataLocation(String text, Config config) {
     }
 
     /** Loads the storage plugin without opening it. */
-    Storage load(Main main) {
-        return Plugins.loadStorage(config, main.pluginSource(), Surroundings.ofMachine("tool"));
+    Storage load(ToolContext context) {
+        return Plugins.loadStorage(config, context.pluginSource(), Surroundings.ofMachine("tool"));
     }
 
     StorageOwnership ownership() throws IOException {

@@ -16,27 +16,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Runs the steps of startup one by one, and reports which would fail, why, and how to fix it. */
 @Command(
         name = "doctor",
         description = "Diagnose why a server with this zoo.cfg does not start, and suggest fixes.",
         mixinStandardHelpOptions = true)
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends ToolCommand {
     private static final long ROOM_BYTES_MIN = 1L << 30;
-
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The configuration file of the server.")
     private String file = "";
@@ -48,15 +37,15 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
-        Main tools = Console.require(main);
-        List<Problem> problems = CheckConfigCommand.problems(file, tools);
+        PrintWriter out = out();
+        ToolContext context = context();
+        List<Problem> problems = CheckConfigCommand.problems(file, context);
         Problem.errorsOf(problems).forEach(error -> findings.add("configuration: " + error));
         if (findings.isEmpty()) {
-            DataLocation place = DataLocation.parse(file, tools);
+            DataLocation place = DataLocation.parse(file, context);
             place.directories().forEach(directory -> examine(directory, out));
             if (findings.isEmpty()) {
-                examineIntegrity(place, tools, out);
+                examineIntegrity(place, context, out);
             }
         }
         findings.forEach(finding -> out.println("FOUND " + finding));
@@ -66,7 +55,7 @@ final class DoctorCommand implements Callable<Integer> {
                 : "a server would start, but needs a repair";
         out.println(findings.isEmpty() ? starts : "a server would not start");
         out.flush();
-        return findings.isEmpty() && repairable.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        return findings.isEmpty() && repairable.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 
     private void examine(Path directory, PrintWriter out) {
@@ -99,12 +88,12 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    private void examineIntegrity(DataLocation place, Main tools, PrintWriter out) {
+    private void examineIntegrity(DataLocation place, ToolContext context, PrintWriter out) {
         Optional<String> interrupted = place.interruptedRepair();
         if (interrupted.isPresent()) {
             repairable.add("data: " + interrupted.get());
         } else if (place.hasFolder()) {
-            try (DataCheck check = new DataCheck(place, tools)) {
+            try (DataCheck check = new DataCheck(place, context)) {
                 check.readState();
                 for (Damage damage : check.findings()) {
                     if (check.stopsStartup(damage)) {
@@ -118,21 +107,21 @@ final class DoctorCommand implements Callable<Integer> {
             }
         }
         if (findings.isEmpty() && repairable.isEmpty()) {
-            examineData(place, tools, out);
+            examineData(place, context, out);
         }
     }
 
-    private void examineData(DataLocation place, Main tools, PrintWriter out) {
-        try (DataLocation.Opened opened = place.read(tools)) {
+    private void examineData(DataLocation place, ToolContext context, PrintWriter out) {
+        try (DataLocation.Opened opened = place.read(context)) {
             Console.printRepairs(opened, out);
             StoredState state = StoredState.of(opened.storage());
-            state.remarks().forEach(remark -> out.println("note: " + remark));
+            state.warnings().forEach(warning -> out.println("note: " + warning));
             out.println("state: " + Zxid.text(state.zxid()) + ", "
                     + state.tree().nodeCount() + " znodes, " + state.sessions().size() + " sessions, from "
                     + opened.storage().location());
-            findings.addAll(CheckConfigCommand.newerData(place, opened.storage(), tools));
+            findings.addAll(CheckConfigCommand.newerData(place, opened.storage(), context));
         } catch (ToolException nothingThere) {
-            explainEmptiness(place, tools);
+            explainEmptiness(place, context);
         } catch (StorageException | BrokenSnapshotException e) {
             findings.add("data: " + e.getMessage());
         }
@@ -142,9 +131,9 @@ final class DoctorCommand implements Callable<Integer> {
      * Reports the data of other storage plugins when the configured storage is empty. An empty storage is normal for a
      * new server, but is an error if another plugin has data in the same directories.
      */
-    private void explainEmptiness(DataLocation place, Main tools) {
+    private void explainEmptiness(DataLocation place, ToolContext context) {
         Config config = place.config();
-        String storage = Plugins.loadStorage(config, tools.pluginSource(), Surroundings.ofMachine("tool"))
+        String storage = Plugins.loadStorage(config, context.pluginSource(), Surroundings.ofMachine("tool"))
                 .location();
         try {
             place.ownership()

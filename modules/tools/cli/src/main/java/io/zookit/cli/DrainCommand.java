@@ -75,7 +75,7 @@ final class DrainCommand extends EnsembleCommand {
             }
         }
         out().println("Server " + id + (undo ? " accepts clients again." : " is drained and accepts no clients."));
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     /**

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** Prints the log, or a snapshot, one line for each transaction, session or znode. */
@@ -36,14 +35,14 @@ final class DumpCommand extends DataCommand {
     @Option(
             names = "--from",
             paramLabel = "ZXID",
-            converter = ZxidText.class,
+            converter = HexConverter.class,
             description = "The first transaction to print.")
     private long from = 0;
 
     @Option(
             names = "--to",
             paramLabel = "ZXID",
-            converter = ZxidText.class,
+            converter = HexConverter.class,
             description = "The last transaction to print.")
     private long to = Long.MAX_VALUE;
 
@@ -56,7 +55,7 @@ final class DumpCommand extends DataCommand {
     @Option(
             names = "--session",
             paramLabel = "ID",
-            converter = ZxidText.class,
+            converter = HexConverter.class,
             description = "Print only the transactions and ephemeral znodes of this session.")
     private @Nullable Long session;
 
@@ -70,7 +69,7 @@ final class DumpCommand extends DataCommand {
         } else {
             dumpSnapshot(storage, snapshot, out);
         }
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private void dumpLog(Storage storage, PrintWriter out) {
@@ -111,7 +110,7 @@ final class DumpCommand extends DataCommand {
         if (zxids.isEmpty()) {
             throw new ToolException(place() + " has no snapshot; print the log without --snapshot");
         }
-        long zxid = which.equals("newest") ? zxids.get(0) : new ZxidText().convert(which);
+        long zxid = which.equals("newest") ? zxids.get(0) : new HexConverter().convert(which);
         storage.snapshots().read(zxid, new Lines(out));
         out.println("snapshot of " + Zxid.text(zxid) + " is whole");
     }
@@ -174,18 +173,6 @@ final class DumpCommand extends DataCommand {
         @Override
         public void end(@Nullable Long digest) {
             out.println("digest " + (digest == null ? "not known" : digest.toString()));
-        }
-    }
-
-    /** Parses a hexadecimal zxid or session id, with or without {@code 0x}. */
-    static final class ZxidText implements ITypeConverter<Long> {
-        @Override
-        public Long convert(String text) {
-            try {
-                return Long.parseUnsignedLong(text.startsWith("0x") ? text.substring(2) : text, 16);
-            } catch (NumberFormatException e) {
-                throw new ToolException(text + " is not a hexadecimal number such as 0x1f");
-            }
         }
     }
 }

@@ -274,6 +274,6 @@ final class EnsembleAccess {
 
     /** Returns the exception for an operation that was refused or did not complete. */
     static ToolException refusal(String message) {
-        return new ToolException(message, Main.EXIT_FINDINGS);
+        return new ToolException(message, ExitCodes.FINDINGS);
     }
 }

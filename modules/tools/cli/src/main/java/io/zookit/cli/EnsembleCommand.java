@@ -17,7 +17,7 @@ abstract class EnsembleCommand extends ToolCommand {
     final EnsembleAccess access(String servers, int probeMillis, Duration lookupLifetime) {
         try {
             return new EnsembleAccess(
-                    options.connection(servers, main().properties(), commandLine()), probeMillis, lookupLifetime);
+                    options.connection(servers, context().properties(), commandLine()), probeMillis, lookupLifetime);
         } catch (IllegalArgumentException invalid) {
             throw invalid(String.valueOf(invalid.getMessage()));
         }
@@ -34,7 +34,7 @@ abstract class EnsembleCommand extends ToolCommand {
 
     /** Returns the client properties, including those of the TLS options. */
     final Map<String, String> clientProperties() {
-        return options.properties(main().properties());
+        return options.properties(context().properties());
     }
 
     /** Returns the server id in the last argument. */

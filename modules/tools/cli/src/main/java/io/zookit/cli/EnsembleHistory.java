@@ -4,7 +4,6 @@ import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryRange;
 import io.zookit.history.HistoryText;
 import io.zookit.history.RemoteHistory;
-import io.zookit.model.Escapes;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
@@ -71,10 +70,10 @@ final class EnsembleHistory implements AutoCloseable {
             }
             return query(session, query);
         } catch (QueryException failed) {
-            throw new UnavailableException(
-                    "Cannot read the history of server " + member + ": " + reason(failed) + ". Repeat the command.");
+            throw new UnavailableException("Cannot read the history of server " + member + ": " + Console.reason(failed)
+                    + ". Repeat the command.");
         } catch (ToolException failed) {
-            throw failed.exitCode() == Main.EXIT_INVALID
+            throw failed.exitCode() == ExitCodes.INVALID
                     ? failed
                     : new UnavailableException(String.valueOf(failed.getMessage()));
         } catch (InterruptedException interrupted) {
@@ -92,11 +91,11 @@ final class EnsembleHistory implements AutoCloseable {
             return result;
         } catch (HistoryException failure) {
             if (failure.reason() == HistoryException.Reason.TOO_LARGE) {
-                throw new UnavailableException(reason(failure) + ".");
+                throw new UnavailableException(Console.reason(failure) + ".");
             } else if (failure.reason() != HistoryException.Reason.NOT_FOUND || older.isEmpty()) {
                 throw failure;
             }
-            err.println(reason(failure) + ".");
+            err.println(Console.reason(failure) + ".");
             use(older.remove());
             return query(through, query);
         }
@@ -119,7 +118,7 @@ final class EnsembleHistory implements AutoCloseable {
             try {
                 candidates.add(new Candidate(each, history.lags(), history.range()));
             } catch (QueryException | HistoryException failed) {
-                err.println("Server " + each + " is missing: " + reason(failed) + ".");
+                err.println("Server " + each + " is missing: " + Console.reason(failed) + ".");
             }
         }
         // Of equal candidates the first wins, which is the connected member.
@@ -161,11 +160,6 @@ final class EnsembleHistory implements AutoCloseable {
                     }
                 },
                 PAGE_BYTES);
-    }
-
-    /** Returns why a member has failed, as a clause that is safe to print. */
-    static String reason(Exception failure) {
-        return Escapes.unprintable(String.valueOf(failure.getMessage())).replaceFirst("[. ]+$", "");
     }
 
     private static ToolException interrupted() {

@@ -25,7 +25,7 @@ final class EnsemblePurge {
     private final Jobs jobs;
     private final PrintWriter out;
     private final boolean quiet;
-    private int exitCode = Main.EXIT_NORMAL;
+    private int exitCode = ExitCodes.NORMAL;
 
     EnsemblePurge(Jobs jobs, PrintWriter out, boolean quiet) {
         this.jobs = jobs;
@@ -70,8 +70,7 @@ final class EnsemblePurge {
                             + remaining.list("snapshots") + ", log from " + remaining.text("log_from"));
                 }
             } catch (QueryException failed) {
-                incomplete(
-                        "Server " + member + " has not completed the purge: " + EnsembleHistory.reason(failed) + ".");
+                incomplete("Server " + member + " has not completed the purge: " + Console.reason(failed) + ".");
             }
             out.flush();
         }
@@ -84,6 +83,6 @@ final class EnsemblePurge {
 
     private void incomplete(String message) {
         out.println(message);
-        exitCode = Main.EXIT_FINDINGS;
+        exitCode = ExitCodes.FINDINGS;
     }
 }

@@ -34,7 +34,7 @@ final class ExportCommand extends HistoryQueryCommand {
     @Override
     int run(PrintWriter out) {
         if (Files.exists(file)) {
-            throw new ToolException(file + " exists. Choose another name, or delete it.", Main.EXIT_INVALID);
+            throw new ToolException(file + " exists. Choose another name, or delete it.", ExitCodes.INVALID);
         }
         Moment moment = pastMoment(at);
         PastSubtree subtree = query(history -> history.read(path, true, moment));
@@ -43,7 +43,7 @@ final class ExportCommand extends HistoryQueryCommand {
         if (znodes.isEmpty()) {
             throw new ToolException(
                     path + " was ephemeral, and a backup holds no such znodes. Use the read command.",
-                    Main.EXIT_FINDINGS);
+                    ExitCodes.FINDINGS);
         }
         try {
             BackupSummary summary = BackupExport.write(
@@ -58,6 +58,6 @@ final class ExportCommand extends HistoryQueryCommand {
         if (subtree.ephemerals() > 0) {
             out.println("note: " + subtree.ephemerals() + " ephemeral znodes were omitted.");
         }
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 }

@@ -33,8 +33,8 @@ final class ForceQuorumCommand extends RebuildCommand {
         if (!Files.isRegularFile(file)) {
             throw invalid(file + " is not a file. Specify the member's zoo.cfg");
         }
-        DataLocation data = DataLocation.parse(file.toString(), main());
-        ReadableData stored = ReadableData.read(data, main(), out());
+        DataLocation data = DataLocation.parse(file.toString(), context());
+        ReadableData stored = ReadableData.read(data, context(), out());
         Survivor survivor = Survivor.read(data.config(), stored);
         int epoch = epochAfter(stored);
         describe("Server " + survivor.self().id(), stored, epoch);
@@ -46,14 +46,14 @@ final class ForceQuorumCommand extends RebuildCommand {
         ForcedConfiguration config = new ForcedConfiguration(file, data.config(), survivor.self());
         config.describe(out());
         if (isDryRun()) {
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
         if (!isConfirmed("Force the quorum?")) {
             out().println("Nothing was changed. Add --yes to force the quorum.");
-            return Main.EXIT_FINDINGS;
+            return ExitCodes.FINDINGS;
         }
         survivor.requireAlone(network);
-        stored.requireUnchanged(data, main());
+        stored.requireUnchanged(data, context());
         int exitCode = force(data, stored, epoch, line, config);
         out().println("Server " + survivor.self().id() + " is now the only voter. "
                 + (config.needsInstallation() ? "Install the configuration and start it" : "Start it")
@@ -97,6 +97,6 @@ final class ForceQuorumCommand extends RebuildCommand {
                 line + "\nversion=" + Long.toHexString(Zxid.of(epoch, 0)));
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);
         config.apply(copy, out());
-        return config.needsInstallation() ? Main.EXIT_FINDINGS : exitCode;
+        return config.needsInstallation() ? ExitCodes.FINDINGS : exitCode;
     }
 }

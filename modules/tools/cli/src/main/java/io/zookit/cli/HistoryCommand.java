@@ -12,9 +12,6 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Zxid;
 import java.io.PrintWriter;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,8 +27,6 @@ import picocli.CommandLine.Parameters;
 final class HistoryCommand extends HistoryQueryCommand {
     private static final int DIFF_LINES = 40;
     private static final String INDENT = "    ";
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
 
     @Parameters(arity = "0..1", paramLabel = "PATH", description = "The znode. It need not exist any more.")
     private @Nullable String path;
@@ -51,7 +46,7 @@ final class HistoryCommand extends HistoryQueryCommand {
     @Option(
             names = "--session",
             paramLabel = "ID",
-            converter = DumpCommand.ZxidText.class,
+            converter = HexConverter.class,
             description = "Print only the changes of this session.")
     private @Nullable Long session;
 
@@ -64,20 +59,16 @@ final class HistoryCommand extends HistoryQueryCommand {
     @Option(names = "--json", description = "Print one JSON object for each change.")
     private boolean json;
 
-    static String time(long millis) {
-        return TIME.format(Instant.ofEpochMilli(millis));
-    }
-
     @Override
     int run(PrintWriter out) {
         if (onlyRange) {
             HistoryRange range = query(HistoryQueries::range);
             out.println(json ? json(HistoryFields.of(range)) : range);
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
         String top = path;
         if (top == null) {
-            throw new ToolException("Specify a PATH, or use --range.", Main.EXIT_INVALID);
+            throw new ToolException("Specify a PATH, or use --range.", ExitCodes.INVALID);
         }
         Moment first = moment(since);
         Moment last = moment(until);
@@ -86,9 +77,8 @@ final class HistoryCommand extends HistoryQueryCommand {
             history.changes(top, !withoutChildren, first, last, printer);
             return history.range();
         });
-        (json ? line().getErr() : out)
-                .println(printer.count + (printer.count == 1 ? " change. " : " changes. ") + range);
-        return Main.EXIT_NORMAL;
+        (json ? err() : out).println(printer.count + (printer.count == 1 ? " change. " : " changes. ") + range);
+        return ExitCodes.NORMAL;
     }
 
     private final class Printer implements HistoryQueries.Listener {
@@ -101,7 +91,7 @@ final class HistoryCommand extends HistoryQueryCommand {
 
         @Override
         public void gap(long afterZxid, long untilZxid) {
-            (json ? line().getErr() : out)
+            (json ? err() : out)
                     .println("The changes after " + Zxid.text(afterZxid) + " up to " + Zxid.text(untilZxid)
                             + " are not in this server's log. Another member may have them.");
         }
@@ -118,7 +108,7 @@ final class HistoryCommand extends HistoryQueryCommand {
                 out.println(json(HistoryFields.of(change, diff)));
                 return;
             }
-            out.println(time(change.header().timeMillis()) + " "
+            out.println(Timestamps.format(change.header().timeMillis()) + " "
                     + Zxid.text(change.header().zxid()) + " session 0x"
                     + Long.toHexString(change.header().sessionId()) + " " + change.operation() + " "
                     + HistoryText.printable(change.path()) + details(change));

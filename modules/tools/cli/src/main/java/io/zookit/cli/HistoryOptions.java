@@ -6,6 +6,7 @@ import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryText;
 import io.zookit.history.IndexDirectory;
 import io.zookit.history.QueryLimits;
+import io.zookit.history.RemoteHistory;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
@@ -13,6 +14,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
+import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +39,7 @@ final class HistoryOptions {
     @Option(
             names = "--data",
             paramLabel = "PLACE",
-            description = "Read the history from local files: " + Main.PLACE
+            description = "Read the history from local files: " + DataLocation.HELP
                     + " (default without --server: the zoo.cfg that zkServer.sh uses).")
     private @Nullable String data;
 
@@ -51,17 +53,20 @@ final class HistoryOptions {
     private boolean withoutIndex;
 
     /** Runs a query, and then prints its warnings. */
-    <T> T query(Main tools, PrintWriter err, Function<HistoryQueries, T> query) {
-        DataLocation place = place(tools);
-        try (Storage storage = place.load(tools)) {
+    <T> T query(ToolContext context, PrintWriter err, Function<HistoryQueries, T> query) {
+        DataLocation place = place(context);
+        try (Storage storage = place.load(context)) {
             Optional<StorageArchive> archive = storage.archive();
             if (archive.isEmpty()) {
                 Optional<LocalServer> server = LocalServer.of(place);
                 if (server.isPresent()) {
-                    return run(server.get().history(), err, query);
+                    return run(history(server.get()), err, query);
                 }
                 return StorageCopy.read(
-                        place, tools, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
+                        place,
+                        context,
+                        StorageCopy.Scope.HISTORY,
+                        copy -> run(StorageAdapters.archive(copy), null, err, query));
             }
             if (!place.hasFolder()
                     && (StorageOwnership.isStandard(place.storage())
@@ -69,10 +74,16 @@ final class HistoryOptions {
                 throw new ToolException(
                         place.text() + " has no data of the storage " + place.storage() + ". " + ADVICE);
             }
-            return run(archive.get(), withoutIndex ? null : indexes(tools, place, archive.get(), err), err, query);
+            return run(archive.get(), withoutIndex ? null : indexes(context, place, archive.get(), err), err, query);
         } finally {
             err.flush();
         }
+    }
+
+    private static HistoryQueries history(LocalServer server) {
+        return new RemoteHistory(
+                (path, request) -> server.run(new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request)),
+                EnsembleHistory.PAGE_BYTES);
     }
 
     private static <T> T run(
@@ -98,28 +109,28 @@ final class HistoryOptions {
     }
 
     /** Returns whether the user has asked for local files, by an option or with the configuration of a shadow. */
-    boolean isSpecified(Main tools) {
+    boolean isSpecified(ToolContext context) {
         return data != null
                 || indexDirectory != null
                 || withoutIndex
-                || localData(tools)
+                || localData(context)
                         .filter(place -> place.config().flag("shadow.enabled"))
                         .isPresent();
     }
 
     /** Returns the data of the server on this machine, if there is any. */
-    Optional<DataLocation> localData(Main tools) {
+    Optional<DataLocation> localData(ToolContext context) {
         try {
-            return Optional.of(place(tools)).filter(DataLocation::hasFolder);
+            return Optional.of(place(context)).filter(DataLocation::hasFolder);
         } catch (ToolException | StartException | StorageException | UncheckedIOException noUsableServer) {
             return Optional.empty();
         }
     }
 
-    private DataLocation place(Main tools) {
-        String text = data != null ? data : tools.properties().get(CONFIG_PROPERTY);
+    private DataLocation place(ToolContext context) {
+        String text = data != null ? data : context.properties().get(CONFIG_PROPERTY);
         if (text == null) {
-            throw new ToolException(ADVICE, Main.EXIT_INVALID);
+            throw new ToolException(ADVICE, ExitCodes.INVALID);
         }
         // Users often pass the storage directory itself, such as a copy of version-2. Use its parent as the data
         // directory in that case.
@@ -127,14 +138,16 @@ final class HistoryOptions {
                 ? null
                 : Path.of(text).toAbsolutePath();
         boolean isStorageFolder = named != null && (named.endsWith("version-2") || named.endsWith("mapdb-1"));
-        return DataLocation.parse(named != null && isStorageFolder ? String.valueOf(named.getParent()) : text, tools);
+        return DataLocation.parse(named != null && isStorageFolder ? String.valueOf(named.getParent()) : text, context);
     }
 
-    private @Nullable IndexDirectory indexes(Main tools, DataLocation place, StorageArchive archive, PrintWriter err) {
+    private @Nullable IndexDirectory indexes(
+            ToolContext context, DataLocation place, StorageArchive archive, PrintWriter err) {
         Path dataDirectory = place.config().dataDir();
         Optional<FileOwner> owner = indexDirectory == null ? FileOwner.ofDirectory(dataDirectory) : Optional.empty();
         return archive.sortedTables()
-                .or(() -> archive.allowsPlaintextIndexes() ? sortedTables(tools, dataDirectory, err) : Optional.empty())
+                .or(() ->
+                        archive.allowsPlaintextIndexes() ? sortedTables(context, dataDirectory, err) : Optional.empty())
                 .map(tables -> new IndexDirectory(
                         indexDirectory != null ? indexDirectory : dataDirectory.resolve(IndexDirectory.NAME),
                         tables,
@@ -142,12 +155,12 @@ final class HistoryOptions {
                 .orElse(null);
     }
 
-    private static Optional<SortedTables> sortedTables(Main tools, Path dataDirectory, PrintWriter err) {
+    private static Optional<SortedTables> sortedTables(ToolContext context, Path dataDirectory, PrintWriter err) {
         Config config = Config.builder()
                 .set("plugin.storage", INDEX_STORAGE)
                 .dataDir(dataDirectory)
                 .build();
-        try (Storage storage = new DataLocation(INDEX_STORAGE, config).load(tools)) {
+        try (Storage storage = new DataLocation(INDEX_STORAGE, config).load(context)) {
             return storage.archive().flatMap(StorageArchive::sortedTables);
         } catch (StartException notInstalled) {
             err.println("warning: Indexes require the plugin storage-" + INDEX_STORAGE + ". The log is scanned.");
@@ -156,20 +169,20 @@ final class HistoryOptions {
     }
 
     /** Returns the client address in the configuration file. A plain data directory has none. */
-    String ownServer(Main tools, ServerOptions options) {
-        Config config = place(tools).config();
+    String ownServer(ToolContext context, ServerOptions options) {
+        Config config = place(context).config();
         if (config.flag("shadow.enabled")) {
             throw new ToolException(
                     "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
-        return LocalAddress.secure(config, options.properties(tools.properties()))
+        return LocalAddress.secure(config, options.properties(context.properties()))
                 .or(() -> LocalAddress.plaintext(config))
                 .orElseThrow(() -> new ToolException(
                         "Specify the running servers with --server HOST:PORT"
                                 + (config.secureClientPort().isPresent()
                                         ? ", or the TLS settings in CLIENT_JVMFLAGS."
                                         : "."),
-                        Main.EXIT_INVALID));
+                        ExitCodes.INVALID));
     }
 }

@@ -12,27 +12,16 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Base class of the commands that read past transactions and states, either through a running ensemble or from local files. They take no lock on
  * the files, so a server may be running.
  */
-abstract class HistoryQueryCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+abstract class HistoryQueryCommand extends ToolCommand {
     @Mixin
     private HistoryOptions source = new HistoryOptions();
 
@@ -61,7 +50,7 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException {
-        PrintWriter out = line().getOut();
+        PrintWriter out = out();
         try {
             EnsembleHistory remote = remoteHistory();
             return remote == null ? run(out) : runRemotely(remote, out);
@@ -69,32 +58,32 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
             throw new ToolException(
                     Escapes.controls(String.valueOf(failure.getMessage())),
                     switch (failure.reason()) {
-                        case INVALID -> Main.EXIT_INVALID;
-                        case NOT_FOUND -> Main.EXIT_FINDINGS;
-                        default -> Main.EXIT_NO_DATA_ACCESS;
+                        case INVALID -> ExitCodes.INVALID;
+                        case NOT_FOUND -> ExitCodes.FINDINGS;
+                        default -> ExitCodes.NO_DATA_ACCESS;
                     });
         } finally {
             out.flush();
-            line().getErr().flush();
+            err().flush();
         }
     }
 
     private @Nullable EnsembleHistory remoteHistory() {
-        if (servers != null && !source.isSpecified(tools())) {
+        if (servers != null && !source.isSpecified(context())) {
             try {
                 EnsembleAccess access = new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO);
-                return new EnsembleHistory(access, member, line().getErr());
+                return new EnsembleHistory(access, member, err());
             } catch (IllegalArgumentException invalid) {
-                throw new ToolException(String.valueOf(invalid.getMessage()), Main.EXIT_INVALID);
+                throw new ToolException(String.valueOf(invalid.getMessage()), ExitCodes.INVALID);
             }
         }
         if (member != null) {
             throw new ToolException(
-                    "--member requires --server, and excludes the options for local files.", Main.EXIT_INVALID);
+                    "--member requires --server, and excludes the options for local files.", ExitCodes.INVALID);
         }
         if (servers != null && !writes()) {
             throw new ToolException(
-                    "--server excludes local files, such as those of --data or of a shadow.", Main.EXIT_INVALID);
+                    "--server excludes local files, such as those of --data or of a shadow.", ExitCodes.INVALID);
         }
         return null;
     }
@@ -110,7 +99,7 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
     }
 
     final <T> T query(Function<HistoryQueries, T> query) {
-        return ensemble != null ? ensemble.query(query) : source.query(tools(), line().getErr(), query);
+        return ensemble != null ? ensemble.query(query) : source.query(context(), err(), query);
     }
 
     /** Runs the command with the ensemble's history. If that is unavailable, starts again with the files of a member on this machine. */
@@ -119,20 +108,19 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
             ensemble = remote;
             int exitCode = run(out);
             if (remote.lags() && !checksLag()) {
-                line().getErr()
-                        .println("warning: The log of that member lacks the newest changes. Its disk may be stalled.");
-                return Math.max(exitCode, Main.EXIT_FINDINGS);
+                err().println("warning: The log of that member lacks the newest changes. Its disk may be stalled.");
+                return Math.max(exitCode, ExitCodes.FINDINGS);
             }
             return exitCode;
         } catch (EnsembleHistory.UnavailableException failure) {
-            DataLocation local = source.localData(tools())
+            DataLocation local = source.localData(context())
                     .filter(place -> writes()
                             && member == null
                             && LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))
                     .orElseThrow(() -> new ToolException(failure.getMessage()
                             + (writes() ? " To read the history from a member's files instead, add --data." : "")));
-            line().getErr().println(failure.getMessage() + " Reading the history in " + local.text() + " instead.");
-            line().getErr().flush();
+            err().println(failure.getMessage() + " Reading the history in " + local.text() + " instead.");
+            err().flush();
         }
         ensemble = null;
         return run(out);
@@ -153,18 +141,17 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
     final @Nullable Moment pastMoment(@Nullable String text) {
         Moment moment = moment(text);
         if (moment != null && moment.isTime()) {
-            line().getErr()
-                    .println("The time is "
-                            + Instant.ofEpochMilli(moment.value()).atZone(ZoneId.systemDefault()) + " (" + moment
-                            + ").");
-            line().getErr().flush();
+            err().println("The time is "
+                    + Instant.ofEpochMilli(moment.value()).atZone(ZoneId.systemDefault()) + " (" + moment
+                    + ").");
+            err().flush();
         }
         return moment == null ? null : moment.requirePast(Instant.now());
     }
 
     /** Returns the servers that the user has given, or else the one on this machine. */
     final String servers() {
-        return servers == null ? source.ownServer(tools(), credentials) : servers;
+        return servers == null ? source.ownServer(context(), credentials) : servers;
     }
 
     final Connection connection() {
@@ -172,17 +159,9 @@ abstract class HistoryQueryCommand implements Callable<Integer> {
         if (target.contains("/")) {
             throw new ToolException(
                     "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
-        return credentials.connection(target, tools().properties(), line());
-    }
-
-    final Main tools() {
-        return Console.require(main);
-    }
-
-    final CommandLine line() {
-        return Console.require(spec).commandLine();
+        return credentials.connection(target, context().properties(), commandLine());
     }
 
     /** Returns one line of JSON that is safe to print on a terminal. */

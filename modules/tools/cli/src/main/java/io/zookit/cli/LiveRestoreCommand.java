@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -61,7 +62,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     final Optional<String> historyLag(ZnodeSession session, String path, @Nullable Moment until) {
         String problem = ZnodePath.problem(path);
         if (problem != null) {
-            throw new ToolException(HistoryText.printable(path) + ": " + problem, Main.EXIT_INVALID);
+            throw new ToolException(HistoryText.printable(path) + ": " + problem, ExitCodes.INVALID);
         }
         long appliedZxid = session.sync();
         return query(history -> history.awaitLog(until, appliedZxid, () -> LiveSubtree.lastChangeZxid(session, path)));
@@ -90,7 +91,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                     + " ephemeral znodes are not restored. Their owners must create them again.");
         }
         SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
-        Report plan = listing(true, out);
+        Report plan = listing(action -> verbose || !isKept(action), out);
         List<String> notes = recovery.run(true, plan);
         out.println("Dry run on " + servers() + ": " + summary(plan, "to create", "to update", "to delete"));
         if (dryRun || !yes) {
@@ -104,11 +105,11 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             }
             if (!isConfirmed(out)) {
                 out.println("Nothing was changed. Add --yes to write the changes.");
-                return Main.EXIT_FINDINGS;
+                return ExitCodes.FINDINGS;
             }
         }
         // Run even without changes, because an interrupted run may have left the sequence counters too low.
-        Report done = listing(false, out);
+        Report done = listing(action -> !isKept(action) && !action.isChange(), out);
         notes = recovery.run(false, done);
         out.println(
                 plan.changes() + done.changes() == 0 && notes.isEmpty()
@@ -118,26 +119,29 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     }
 
     private boolean isConfirmed(PrintWriter out) throws IOException {
-        if (!"true".equals(tools().properties().get("zookit.screen"))) {
+        if (!context().isOutputTerminal()) {
             return false;
         }
         out.print("Write these changes? [y/N] ");
         out.flush();
-        String answer = Main.answers().readLine();
+        String answer = context().inputReader().readLine();
         return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
     }
 
     private static int printNotes(List<String> notes, PrintWriter out) {
         notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
-        return notes.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        return notes.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 
-    /** Returns a report that prints the first znodes that need attention. Only a dry run also lists the changes. */
-    private Report listing(boolean withChanges, PrintWriter out) {
+    private static boolean isKept(Action action) {
+        return action == Action.KEEP || action == Action.KEEP_NEWER;
+    }
+
+    /** Returns a report that prints the first znodes with a selected action. */
+    private Report listing(Predicate<Action> selected, PrintWriter out) {
         AtomicLong listed = new AtomicLong();
         return new Report((action, path) -> {
-            boolean unchanged = action == Action.KEEP || action == Action.KEEP_NEWER;
-            if (withChanges ? unchanged && !verbose : unchanged || action.isChange()) {
+            if (!selected.test(action)) {
                 return;
             }
             if (verbose || listed.incrementAndGet() <= LISTED_MAX) {

@@ -1,7 +1,5 @@
 package io.zookit.cli;
 
-import io.zookit.history.HistoryQueries;
-import io.zookit.history.RemoteHistory;
 import io.zookit.server.local.StorageSocket;
 import io.zookit.wire.MemberQuery;
 import java.io.IOException;
@@ -30,13 +28,7 @@ record LocalServer(DataLocation place, StorageSocket socket) {
             return socket.send(query);
         } catch (IOException failure) {
             throw new ToolException("The server that uses " + place.text() + " has not completed the request: "
-                    + EnsembleHistory.reason(failure) + ".");
+                    + Console.reason(failure) + ".");
         }
-    }
-
-    HistoryQueries history() {
-        return new RemoteHistory(
-                (path, request) -> run(new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request)),
-                EnsembleHistory.PAGE_BYTES);
     }
 }

@@ -18,14 +18,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Prints one log file, truncates a copy of it at a zxid, or writes a copy with repaired checksums. Implements
@@ -35,15 +31,9 @@ import picocli.CommandLine.Spec;
         name = "log",
         description =
                 "Print one transaction log file, or write a truncated or checksum-repaired copy. The server may be running.",
-        exitCodeOnInvalidInput = Main.EXIT_FINDINGS,
+        exitCodeOnInvalidInput = ExitCodes.FINDINGS,
         mixinStandardHelpOptions = true)
-final class LogFileCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+final class LogFileCommand extends ToolCommand {
     @Option(
             names = {"-d", "--dump"},
             description = "Print every transaction with its data. This is the default.")
@@ -86,9 +76,9 @@ final class LogFileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
+        PrintWriter out = out();
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-            throw new ToolException("File doesn't exist or not readable: " + path, Main.EXIT_FINDINGS);
+            throw new ToolException("File doesn't exist or not readable: " + path, ExitCodes.FINDINGS);
         }
         StoredFile file = StoredFile.of(path);
         try {
@@ -113,7 +103,7 @@ final class LogFileCommand implements Callable<Integer> {
         try {
             return Long.decode(text);
         } catch (NumberFormatException e) {
-            throw new ToolException(text + " is not a zxid: use decimal, or hexadecimal with 0x", Main.EXIT_FINDINGS);
+            throw new ToolException(text + " is not a zxid: use decimal, or hexadecimal with 0x", ExitCodes.FINDINGS);
         }
     }
 
@@ -127,7 +117,7 @@ final class LogFileCommand implements Callable<Integer> {
             count++;
         }
         out.println("EOF reached after " + count + " txns.");
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private int chop(ApacheLog log, long last, PrintWriter out) throws IOException {
@@ -139,7 +129,7 @@ final class LogFileCommand implements Callable<Integer> {
                 if (logged == null || !entry.isSound()) {
                     throw new ToolException(
                             path + ": the entry after " + count[0] + " others is damaged: cut before it",
-                            Main.EXIT_FINDINGS);
+                            ExitCodes.FINDINGS);
                 }
                 if (logged.header().zxid() > last) {
                     return true;
@@ -152,15 +142,15 @@ final class LogFileCommand implements Callable<Integer> {
         if (!more) {
             throw new ToolException(
                     "Failed to chop " + path.getFileName() + ": nothing in it comes after 0x" + Long.toHexString(last),
-                    Main.EXIT_FINDINGS);
+                    ExitCodes.FINDINGS);
         }
         out.println("Chopping at " + Long.toHexString(last) + " new log has " + count[0] + " records");
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private int recover(ApacheLog log, PrintWriter out) throws IOException {
         Path fixed = target(".fixed");
-        BufferedReader answers = Main.answers();
+        BufferedReader answers = context().inputReader();
         int[] repaired = {0};
         boolean complete = write(fixed, copy -> {
             int count = 0;
@@ -186,7 +176,7 @@ final class LogFileCommand implements Callable<Integer> {
                 complete
                         ? "Recovery file " + fixed + " has been written with " + repaired[0] + " fixed CRC error(s)"
                         : "Recovery aborted.");
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private Path target(String ending) {
@@ -201,7 +191,7 @@ final class LogFileCommand implements Callable<Integer> {
     /** Writes a new file, and deletes it again if writing fails or is abandoned. */
     private boolean write(Path file, Writing writing) throws IOException {
         if (Files.exists(file)) {
-            throw new ToolException("Recovery file " + file + " already exists or not writable", Main.EXIT_FINDINGS);
+            throw new ToolException("Recovery file " + file + " already exists or not writable", ExitCodes.FINDINGS);
         }
         // The copy holds the same data and ACLs, so it must not be more accessible than the original.
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -249,11 +239,11 @@ final class LogFileCommand implements Callable<Integer> {
             throw new ToolException(
                     path + " is a log of the storage " + file.storage()
                             + ", and -r and -c work only on files of Apache's format. " + advice(),
-                    Main.EXIT_FINDINGS);
+                    ExitCodes.FINDINGS);
         }
-        int count = file.read("log", Console.require(main), storage -> dump(storage, out));
+        int count = file.read("log", context(), storage -> dump(storage, out));
         out.println("EOF reached after " + count + " txns.");
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     /** Returns the commands to use instead of truncating or repairing the log. */

@@ -39,19 +39,7 @@ import picocli.CommandLine.Option;
             "",
             "To replace the members of a running Apache ZooKeeper ensemble one by one, see zkTool.sh takeover --help."
         })
-public final class Main {
-    /** The command completed and found no problem. */
-    static final int EXIT_NORMAL = 0;
-    /** The command found a problem, or failed unexpectedly. */
-    static final int EXIT_FINDINGS = 1;
-    /** The arguments, the configuration or a plugin are invalid. */
-    static final int EXIT_INVALID = 2;
-    /** The data cannot be accessed or is unusable. */
-    static final int EXIT_NO_DATA_ACCESS = 3;
-
-    /** The help text of a data location parameter. */
-    static final String PLACE = "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
-
+public final class Main implements ToolContext {
     private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             MoveLeaderCommand.class,
@@ -102,7 +90,7 @@ public final class Main {
     private TlsOptions tls = new TlsOptions();
 
     private final Map<String, String> properties;
-    private final PluginSource own;
+    private final PluginSource defaultPlugins;
 
     Main(Map<String, String> properties) {
         this(properties, PluginSource.services(Main.class.getClassLoader()));
@@ -111,11 +99,11 @@ public final class Main {
     /**
      * Creates the tools with another default plugin source.
      *
-     * @param own the source to use if no plugin directory is specified
+     * @param defaultPlugins the source to use if no plugin directory is specified
      */
-    Main(Map<String, String> properties, PluginSource own) {
+    Main(Map<String, String> properties, PluginSource defaultPlugins) {
         this.properties = properties;
-        this.own = own;
+        this.defaultPlugins = defaultPlugins;
     }
 
     /** Runs a command and exits with its exit code. */
@@ -180,7 +168,7 @@ public final class Main {
 
     private static int exitCode(Exception failure) {
         if (failure instanceof StartException) {
-            return EXIT_INVALID;
+            return ExitCodes.INVALID;
         }
         if (failure instanceof ToolException refused) {
             return refused.exitCode();
@@ -188,36 +176,36 @@ public final class Main {
         return failure instanceof StorageException
                         || failure instanceof BackupException
                         || failure instanceof DamagedBackupException
-                ? EXIT_NO_DATA_ACCESS
-                : EXIT_FINDINGS;
+                ? ExitCodes.NO_DATA_ACCESS
+                : ExitCodes.FINDINGS;
     }
 
-    /** Returns a reader for the user's input at prompts. */
-    static BufferedReader answers() {
+    @Override
+    public BufferedReader inputReader() {
         return new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
     }
 
-    /** Returns standard output, for bytes that are not text. */
-    static PrintStream standardOutput() {
+    @Override
+    public PrintStream standardOutput() {
         return System.out;
     }
 
-    /** Returns standard input, for bytes that are not text. */
-    static InputStream standardInput() {
+    @Override
+    public InputStream standardInput() {
         return System.in;
     }
 
-    /** Returns the system properties, and those of the TLS options before the command. */
-    Map<String, String> properties() {
+    @Override
+    public Map<String, String> properties() {
         return tls.properties(properties);
     }
 
-    /** Returns the plugin source, determined the same way as in the server. */
-    PluginSource pluginSource() {
+    @Override
+    public PluginSource pluginSource() {
         String given = properties.get(PLUGINS_PROPERTY);
         if (plugins != null) {
             return PluginSource.directories(plugins);
         }
-        return given == null ? own : PluginSource.directories(Path.of(given));
+        return given == null ? defaultPlugins : PluginSource.directories(Path.of(given));
     }
 }

@@ -109,7 +109,7 @@ final class MemberCommand {
             String text = arguments.get(arguments.size() - 1);
             ServerLine line = parse(text.strip());
             editor(arguments).add(line, grouping(line.id()), replace);
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
     }
 
@@ -125,7 +125,7 @@ final class MemberCommand {
         @Override
         public Integer call() throws InterruptedException {
             editor(arguments).remove(serverId(arguments));
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
     }
 
@@ -145,7 +145,7 @@ final class MemberCommand {
         public Integer call() throws InterruptedException {
             long id = serverId(arguments);
             editor(arguments).promote(id, grouping(id));
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
     }
 }

@@ -58,13 +58,13 @@ final class MembersCommand extends DataCommand {
 
     @Override
     @Nullable
-    Integer runBeside(DataLocation data, Main tools, PrintWriter out) {
+    Integer runWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
         configured = configured(data.config());
         reconfigEnabled = data.config().reconfigEnabled();
         if (replace && configured.isEmpty()) {
             out.println(place()
                     + " has no server.N lines, and nothing was changed. Specify a zoo.cfg with the new members");
-            return Main.EXIT_INVALID;
+            return ExitCodes.INVALID;
         }
         return null;
     }
@@ -83,20 +83,20 @@ final class MembersCommand extends DataCommand {
         if (replace && (stored.isEmpty() ? !reconfigEnabled : normalized(stored).equals(normalized(configured)))) {
             out.println("nothing was changed: the server already uses the members in " + place()
                     + ". If a majority of them is lost for good, use force-quorum");
-            return Main.EXIT_FINDINGS;
+            return ExitCodes.FINDINGS;
         }
         if (replace) {
             storage.values().put(STORED_AS, withVersion(storage).getBytes(StandardCharsets.UTF_8));
             out.println("replaced: the data now uses the members in " + place()
                     + ". Repeat this on each member's host, then start the servers");
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
         if (stored.isEmpty() || configured.isEmpty() || addresses(stored).equals(addresses(configured))) {
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
         out.println("they differ: with reconfigEnabled=true a server uses the newer membership. If this data was copied"
                 + " to create a new ensemble, --replace stores the members in " + place());
-        return Main.EXIT_FINDINGS;
+        return ExitCodes.FINDINGS;
     }
 
     /**

@@ -93,7 +93,7 @@ final class MigrationNotes {
         if (!has("plugin.storage")) {
             add(
                     "the data is stored in mapdb-1. To keep using version-2 and the jobs that read it, set plugin.storage=files");
-        } else if (config.text("plugin.storage").orElse("").equals(StoredFile.APACHE_STORAGE)) {
+        } else if (config.text("plugin.storage").orElse("").equals(DataLocation.APACHE_STORAGE)) {
             add(
                     "version-2 records where the log ends. A job that restores files must delete value.durablePosition and value.committed there");
         }

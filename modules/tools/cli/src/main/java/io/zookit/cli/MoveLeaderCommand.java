@@ -49,6 +49,6 @@ final class MoveLeaderCommand extends EnsembleCommand {
             new LeaderTransfer(ensemble, timeout).moveTo(target, status);
             out().println("Moved the leadership from " + leader.name() + " to server " + target + ".");
         }
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 }

@@ -7,13 +7,8 @@ import io.zookit.kernel.Plugins;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** The parent of the commands for plugin authors. */
 @Command(
@@ -27,41 +22,31 @@ import picocli.CommandLine.Spec;
             PluginListCommand.class,
             CommandLine.HelpCommand.class
         })
-final class PluginCommand implements Runnable {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+final class PluginCommand extends ToolCommand {
     @Override
-    public void run() {
-        throw new ParameterException(
-                Console.require(spec).commandLine(),
-                "Specify a subcommand: new, install or list. See help for details.");
+    public Integer call() {
+        throw invalid("Specify a subcommand: new, install or list. See help for details.");
     }
 
     /** Returns the directory in which plugins are installed. */
     Path root() {
         return directory()
-                .orElseThrow(() -> new ParameterException(
-                        Console.require(spec).commandLine(),
-                        "Specify the plugins directory: zkTool.sh --plugins DIR plugin ..."));
+                .orElseThrow(() -> invalid("Specify the plugins directory: zkTool.sh --plugins DIR plugin ..."));
     }
 
     /** Like {@link #root}, but empty if the tool takes its plugins from the class path. */
     Optional<Path> directory() {
-        return Console.require(main).pluginSource() instanceof PluginSource.Directories directories
+        return context().pluginSource() instanceof PluginSource.Directories directories
                 ? Optional.of(directories.root())
                 : Optional.empty();
     }
 
     /** Lists the plugins in the subdirectories of a directory. This runs code of each plugin. */
-    static List<InstalledPlugin> below(Path root) {
+    static List<InstalledPlugin> installedIn(Path root) {
         return Plugins.list(Config.builder().build(), PluginSource.directories(root));
     }
 
-    static String shown(InstalledPlugin plugin) {
+    static String describe(InstalledPlugin plugin) {
         return plugin.kind().word() + " " + plugin.id() + ": " + plugin.module();
     }
 }

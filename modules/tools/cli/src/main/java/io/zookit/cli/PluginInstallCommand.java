@@ -11,14 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Installs a built plugin into the distribution, replacing an older build. The old directory is renamed and then
@@ -28,12 +25,9 @@ import picocli.CommandLine.Spec;
         name = "install",
         description = "Install a built plugin in plugins/, replacing any older build of the same plugin.",
         mixinStandardHelpOptions = true)
-final class PluginInstallCommand implements Callable<Integer> {
+final class PluginInstallCommand extends ToolCommand {
     @ParentCommand
     private @Nullable PluginCommand group;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     @Parameters(
             index = "0",
@@ -43,7 +37,7 @@ final class PluginInstallCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
+        PrintWriter out = out();
         Path root = Console.require(group).root();
         Path built = directory.resolve("target").resolve("plugin");
         Path source = Files.isDirectory(built) ? built : directory;
@@ -51,7 +45,7 @@ final class PluginInstallCommand implements Callable<Integer> {
             out.println(directory
                     + " contains no built plugin: build it first (mvn verify), or specify the directory with its jars");
             out.flush();
-            return Main.EXIT_INVALID;
+            return ExitCodes.INVALID;
         }
         Path work = Files.createTempDirectory("zookit-install");
         try {
@@ -60,14 +54,14 @@ final class PluginInstallCommand implements Callable<Integer> {
                 problems.forEach(out::println);
                 out.println("nothing was installed");
                 out.flush();
-                return Main.EXIT_INVALID;
+                return ExitCodes.INVALID;
             }
             install(source, work.resolve("plugins"), root, out);
         } finally {
             deleteWork(work, out);
         }
         out.flush();
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private static boolean holdsJars(Path directory) throws IOException {
@@ -81,14 +75,14 @@ final class PluginInstallCommand implements Callable<Integer> {
 
     private static void install(Path source, Path alone, Path root, PrintWriter out) throws IOException {
         copy(source, alone.resolve("new"));
-        List<InstalledPlugin> plugins = PluginCommand.below(alone);
+        List<InstalledPlugin> plugins = PluginCommand.installedIn(alone);
         InstalledPlugin first = plugins.get(0);
         String name = first.kind().word() + "-" + first.id();
         TreeSet<Path> older = new TreeSet<>();
-        for (InstalledPlugin installed : PluginCommand.below(inspectable(root, alone))) {
+        for (InstalledPlugin installed : PluginCommand.installedIn(inspectable(root, alone))) {
             if (plugins.stream().anyMatch(plugin -> replaces(plugin, installed))) {
                 older.add(root.resolve(Path.of(installed.place()).getFileName()));
-                out.println("replaced " + PluginCommand.shown(installed) + " in " + installed.place());
+                out.println("replaced " + PluginCommand.describe(installed) + " in " + installed.place());
             }
         }
         Path target = root.resolve(name);
@@ -109,7 +103,7 @@ final class PluginInstallCommand implements Callable<Integer> {
         for (Path old : older) {
             Directories.delete(root.resolve("." + old.getFileName() + ".old"));
         }
-        plugins.forEach(plugin -> out.println("installed " + PluginCommand.shown(plugin) + " in " + target));
+        plugins.forEach(plugin -> out.println("installed " + PluginCommand.describe(plugin) + " in " + target));
         out.println("zoo.cfg selects it with plugin." + first.kind().word()
                 + "; restart a running server to load the plugin");
     }

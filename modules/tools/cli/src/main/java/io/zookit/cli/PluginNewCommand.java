@@ -8,29 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Generates a Maven project with a working plugin under a given name. */
 @Command(
         name = "new",
         description = "Generate a Maven project with a working example plugin. mvn verify builds and tests it.",
         mixinStandardHelpOptions = true)
-final class PluginNewCommand implements Callable<Integer> {
+final class PluginNewCommand extends ToolCommand {
     private static final String POM = "pom.xml";
 
     @ParentCommand
     private @Nullable PluginCommand parent;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     @Parameters(
             index = "0",
@@ -61,18 +55,17 @@ final class PluginNewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
+        PrintWriter out = out();
         ProjectTemplate template;
         try {
             template = ProjectTemplate.of(kind, name, group);
         } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(
-                    Console.require(spec).commandLine(), String.valueOf(wrong.getMessage()), wrong);
+            throw new ParameterException(commandLine(), String.valueOf(wrong.getMessage()), wrong);
         }
         Path target = directory == null ? Path.of(kind + "-" + name) : directory;
         if (Files.exists(target)) {
             throw new ParameterException(
-                    Console.require(spec).commandLine(),
+                    commandLine(),
                     target + " already exists: remove it, or specify another directory with --directory");
         }
         Optional<URI> artifacts = repositoryUrl();
@@ -94,7 +87,7 @@ final class PluginNewCommand implements Callable<Integer> {
         out.println("  cd " + target + " && mvn verify");
         out.println("  zkTool.sh plugin install .");
         out.flush();
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     /** Returns the repository for the project, or empty if the tool runs outside a distribution and none is named. */
@@ -113,9 +106,7 @@ final class PluginNewCommand implements Callable<Integer> {
             return Optional.of(named.toUri());
         } catch (IllegalArgumentException invalid) {
             throw new ParameterException(
-                    Console.require(spec).commandLine(),
-                    "--repository " + repository + ": " + invalid.getMessage(),
-                    invalid);
+                    commandLine(), "--repository " + repository + ": " + invalid.getMessage(), invalid);
         }
     }
 

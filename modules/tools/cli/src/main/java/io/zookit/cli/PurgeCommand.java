@@ -39,7 +39,7 @@ final class PurgeCommand extends ToolCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "PLACE",
-            description = "The local files, whose server may be running: " + Main.PLACE)
+            description = "The local files, whose server may be running: " + DataLocation.HELP)
     private @Nullable String place;
 
     @Option(
@@ -83,7 +83,7 @@ final class PurgeCommand extends ToolCommand {
     public Integer call() throws InterruptedException {
         checkOptions();
         try {
-            return place == null ? purgeEnsemble() : purgeFiles(DataLocation.parse(place, main()));
+            return place == null ? purgeEnsemble() : purgeFiles(DataLocation.parse(place, context()));
         } finally {
             out().flush();
         }
@@ -93,7 +93,7 @@ final class PurgeCommand extends ToolCommand {
         if (server == null) {
             throw invalid("Specify PLACE or --server");
         }
-        Connection connection = credentials.connection(server, main().properties(), commandLine());
+        Connection connection = credentials.connection(server, context().properties(), commandLine());
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
             EnsemblePurge purge =
@@ -103,7 +103,7 @@ final class PurgeCommand extends ToolCommand {
                 throw new ToolException(
                         "This would delete the history of all " + members.size()
                                 + " members, which undelete and recover need. Add --yes, or choose one with --member.",
-                        Main.EXIT_INVALID);
+                        ExitCodes.INVALID);
             }
             return reclaim
                     ? purge.reclaim(members, () -> LogRollover.complete(connection))
@@ -113,16 +113,16 @@ final class PurgeCommand extends ToolCommand {
 
     private int purgeFiles(DataLocation data) throws InterruptedException {
         Optional<LocalServer> running = LocalServer.of(data);
-        Integer done = purgeBeside(data, main(), out());
+        Integer done = purgeWithoutOpening(data, context(), out());
         if (done != null) {
             return done;
         }
         if (running.isPresent()) {
             EnsemblePurge purge = new EnsemblePurge((id, query) -> running.get().run(query), out(), quiet);
             List<Long> local = List.of(EnsemblePurge.LOCAL);
-            return reclaim ? purge.reclaim(local, () -> rollLog(data, main())) : purge.retain(local, count);
+            return reclaim ? purge.reclaim(local, () -> rollLog(data, context())) : purge.retain(local, count);
         }
-        try (DataLocation.Opened opened = data.open(main())) {
+        try (DataLocation.Opened opened = data.open(context())) {
             Console.printRepairs(opened, out());
             return purgeOpened(opened.storage(), out());
         }
@@ -141,20 +141,20 @@ final class PurgeCommand extends ToolCommand {
     }
 
     /** Purges without opening the storage, which a running server has locked. Returns {@code null} if the storage has to be opened. */
-    private @Nullable Integer purgeBeside(DataLocation data, Main tools, PrintWriter out) {
+    private @Nullable Integer purgeWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
         Map<Path, Long> before = new LinkedHashMap<>();
         data.files().forEach(file -> before.put(file, file.toFile().lastModified()));
         if (before.isEmpty() && !data.hasFolder()) {
             return null;
         }
         Optional<String> incomplete = Optional.empty();
-        try (Storage storage = data.load(tools)) {
+        try (Storage storage = data.load(context)) {
             if (!storage.purgeBeside(retained())) {
                 return null;
             }
             if (reclaim) {
                 // The first purge has made room for the snapshot.
-                incomplete = reclaim(data, storage, tools);
+                incomplete = reclaim(data, storage, context);
             }
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
@@ -178,13 +178,13 @@ final class PurgeCommand extends ToolCommand {
     }
 
     /** Returns a message if the log could not be deleted. */
-    private Optional<String> reclaim(DataLocation data, Storage storage, Main tools) {
+    private Optional<String> reclaim(DataLocation data, Storage storage, ToolContext context) {
         Optional<Path> current = LogRollover.currentFile(data);
         Optional<String> failure = snapshotAndPurge(data, storage);
         if (failure.isPresent() || current.filter(Files::exists).isEmpty()) {
             return failure;
         }
-        String cause = rollLog(data, tools).orElse("The writes did not reach this server.");
+        String cause = rollLog(data, context).orElse("The writes did not reach this server.");
         // The old log file ends after the first snapshot, so only a second one covers all of it.
         return snapshotAndPurge(data, storage).or(() -> current.filter(Files::exists)
                 .map(file -> "The log file " + file + " (" + file.toFile().length()
@@ -193,8 +193,8 @@ final class PurgeCommand extends ToolCommand {
     }
 
     /** Makes the server begin a new log file, or returns why that is not possible. */
-    private Optional<String> rollLog(DataLocation data, Main tools) {
-        return connection(data, tools)
+    private Optional<String> rollLog(DataLocation data, ToolContext context) {
+        return connection(data, context)
                 .map(LogRollover::complete)
                 .orElse(Optional.of("No plaintext client port is known."));
     }
@@ -205,12 +205,12 @@ final class PurgeCommand extends ToolCommand {
         return failure.map(reason -> NO_SNAPSHOT + reason);
     }
 
-    private Optional<Connection> connection(DataLocation data, Main tools) {
+    private Optional<Connection> connection(DataLocation data, ToolContext context) {
         Optional<String> plaintext = LocalAddress.plaintext(data.config());
         return Optional.ofNullable(server)
                 .or(() -> plaintext)
-                .or(() -> LocalAddress.secure(data.config(), credentials.properties(tools.properties())))
-                .map(address -> credentials.connection(address, tools.properties(), commandLine()))
+                .or(() -> LocalAddress.secure(data.config(), credentials.properties(context.properties())))
+                .map(address -> credentials.connection(address, context.properties(), commandLine()))
                 // The user's TLS settings do not apply to the plaintext port.
                 .map(given -> server != null || plaintext.isEmpty() ? given : given.plaintext());
     }
@@ -221,7 +221,7 @@ final class PurgeCommand extends ToolCommand {
 
     private static int exitCode(Optional<String> incomplete, PrintWriter out) {
         incomplete.ifPresent(out::println);
-        return incomplete.isPresent() ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
+        return incomplete.isPresent() ? ExitCodes.FINDINGS : ExitCodes.NORMAL;
     }
 
     /** Returns the zxids in the file names, newest first. */

@@ -42,11 +42,11 @@ abstract class QueryCommand extends EnsembleCommand {
             gaps.add("The list is truncated.");
         }
         gaps.forEach(this::inform);
-        return gaps.isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        return gaps.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 
     final void inform(String line) {
-        commandLine().getErr().println(line);
-        commandLine().getErr().flush();
+        err().println(line);
+        err().flush();
     }
 }

@@ -101,7 +101,7 @@ final class QuerySession implements ControlChannel, AutoCloseable {
     List<Long> members(@Nullable Long chosen) throws InterruptedException {
         List<Long> members = jobs().members();
         if (chosen != null && !members.contains(chosen)) {
-            throw new ToolException("Server " + chosen + " is not a member.", Main.EXIT_INVALID);
+            throw new ToolException("Server " + chosen + " is not a member.", ExitCodes.INVALID);
         }
         return chosen == null ? members : List.of(chosen);
     }

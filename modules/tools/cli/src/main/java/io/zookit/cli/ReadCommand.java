@@ -39,18 +39,18 @@ final class ReadCommand extends HistoryQueryCommand {
 
     @Override
     int run(PrintWriter out) throws IOException {
-        if (raw && "true".equals(tools().properties().get("zookit.screen"))) {
-            throw new ToolException("--raw does not write to a terminal. Redirect the output.", Main.EXIT_INVALID);
+        if (raw && context().isOutputTerminal()) {
+            throw new ToolException("--raw does not write to a terminal. Redirect the output.", ExitCodes.INVALID);
         }
         Moment moment = pastMoment(at);
         PastSubtree subtree = query(history -> history.read(path, !withoutChildren && !raw, moment));
         subtree.requireZnodes(path);
         if (raw) {
             byte[] data = subtree.znodes().firstEntry().getValue().data();
-            OutputStream bytes = Main.standardOutput();
+            OutputStream bytes = context().standardOutput();
             bytes.write(data == null ? new byte[0] : data);
             bytes.flush();
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
         for (PastZnode znode : subtree.znodes().values()) {
             if (json) {
@@ -59,15 +59,14 @@ final class ReadCommand extends HistoryQueryCommand {
                 print(znode, out);
             }
         }
-        (json ? line().getErr() : out)
-                .println(subtree.znodes().size() + " znodes as of zxid " + Zxid.text(subtree.zxid()) + ".");
-        return Main.EXIT_NORMAL;
+        (json ? err() : out).println(subtree.znodes().size() + " znodes as of zxid " + Zxid.text(subtree.zxid()) + ".");
+        return ExitCodes.NORMAL;
     }
 
     private static void print(PastZnode znode, PrintWriter out) {
         out.println(HistoryText.printable(znode.path()) + " (" + znode.type() + ", version "
                 + znode.stat().version() + ", " + znode.dataBytes() + " bytes, modified "
-                + HistoryCommand.time(znode.stat().mtime()) + ", ACL " + String.join(",", HistoryText.acl(znode.acl()))
+                + Timestamps.format(znode.stat().mtime()) + ", ACL " + String.join(",", HistoryText.acl(znode.acl()))
                 + ")");
         byte[] data = znode.data();
         if (data != null) {

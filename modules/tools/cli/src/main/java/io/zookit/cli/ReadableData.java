@@ -32,8 +32,8 @@ record ReadableData(
         List<String> lostState,
         boolean isConsistent) {
     /** Reads the data under the storage's lock. */
-    static ReadableData read(DataLocation place, Main tools, PrintWriter out) {
-        return with(place, tools, (storage, inspected) -> {
+    static ReadableData read(DataLocation place, ToolContext context, PrintWriter out) {
+        return with(place, context, (storage, inspected) -> {
             Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
             kept.computeIfAbsent(StoredValues.SESSION_SECRET, storage.values()::get);
@@ -54,24 +54,24 @@ record ReadableData(
     }
 
     /** Refuses to continue if a server has used the data since it was read. */
-    void requireUnchanged(DataLocation place, Main tools) {
-        if (!with(place, tools, (storage, inspected) -> StoredExtent.of(storage))
+    void requireUnchanged(DataLocation place, ToolContext context) {
+        if (!with(place, context, (storage, inspected) -> StoredExtent.of(storage))
                 .equals(extent)) {
             throw EnsembleAccess.refusal("The data has changed, so the server has run meanwhile. Nothing was changed.");
         }
     }
 
     /** Opens the storage for writing, although it may lack what was durable, and stores values. */
-    static void putValues(DataLocation place, Main tools, Map<String, String> values) {
+    static void putValues(DataLocation place, ToolContext context, Map<String, String> values) {
         try (DataLocation.Opened files =
-                new DataLocation.Opened(place.load(tools), CreatedFiles.since(place.directories()))) {
+                new DataLocation.Opened(place.load(context), CreatedFiles.since(place.directories()))) {
             files.storage().open();
             values.forEach((name, value) -> files.storage().values().put(name, value.getBytes(StandardCharsets.UTF_8)));
         }
     }
 
     List<String> warnings() {
-        return Stream.concat(state.remarks().stream(), lostState.stream()).toList();
+        return Stream.concat(state.warnings().stream(), lostState.stream()).toList();
     }
 
     /** Returns the latest epoch that the data shows. */
@@ -81,10 +81,10 @@ record ReadableData(
                 Zxid.epoch(Math.max(state.zxid(), values.durableZxid())));
     }
 
-    private static <T> T with(DataLocation place, Main tools, BiFunction<Storage, InspectedData, T> reader) {
+    private static <T> T with(DataLocation place, ToolContext context, BiFunction<Storage, InspectedData, T> reader) {
         place.requireDirectories();
         try (DataLocation.Opened files =
-                        new DataLocation.Opened(place.load(tools), CreatedFiles.since(place.directories()));
+                        new DataLocation.Opened(place.load(context), CreatedFiles.since(place.directories()));
                 InspectedData inspected = new InspectedData(files.storage(), IntegritySettings.of(place.config()))) {
             Storage readable = inspected
                     .readable()

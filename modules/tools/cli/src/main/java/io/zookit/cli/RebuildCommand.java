@@ -73,17 +73,17 @@ abstract class RebuildCommand extends ToolCommand {
         out.println(state.sessions().size() + " sessions will expire, and "
                 + state.tree().ephemeralCount() + " ephemeral znodes will be deleted. The epoch will be " + epoch
                 + ".");
-        data.warnings().forEach(remark -> out.println("Warning: " + remark + "."));
+        data.warnings().forEach(warning -> out.println("Warning: " + warning + "."));
         out.flush();
     }
 
     final boolean isConfirmed(String question) throws IOException {
-        if (yes || !"true".equals(main().properties().get("zookit.screen"))) {
+        if (yes || !context().isOutputTerminal()) {
             return yes;
         }
         out().print(question + " [y/N] ");
         out().flush();
-        String answer = Main.answers().readLine();
+        String answer = context().inputReader().readLine();
         return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
     }
 
@@ -101,7 +101,7 @@ abstract class RebuildCommand extends ToolCommand {
             out().println("Warning: " + margins.tooHigh()
                     + " versions or counters are too high to add the margin, and may repeat.");
         }
-        return margins.tooHigh() > 0 ? Main.EXIT_FINDINGS : Main.EXIT_NORMAL;
+        return margins.tooHigh() > 0 ? ExitCodes.FINDINGS : ExitCodes.NORMAL;
     }
 
     /** Sets the old data aside, and writes the readable state as one snapshot. A failure restores the old data. */
@@ -115,7 +115,7 @@ abstract class RebuildCommand extends ToolCommand {
         DirectoryRenames old = DirectoryRenames.intoSubdirectory(place, nowMillis);
         DataLocation.Opened fresh = null;
         try {
-            fresh = place.openEmpty(main());
+            fresh = place.openEmpty(context());
             write(fresh.storage(), data, zxid, values, margins);
             fresh.close();
         } catch (RuntimeException | Error failure) {

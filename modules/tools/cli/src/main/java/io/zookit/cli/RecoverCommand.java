@@ -61,16 +61,16 @@ final class RecoverCommand extends LiveRestoreCommand {
     @Override
     int run(PrintWriter out) throws IOException {
         if (missingOnly && deleteNewer) {
-            throw new ToolException("--missing-only and --delete-newer exclude each other.", Main.EXIT_INVALID);
+            throw new ToolException("--missing-only and --delete-newer exclude each other.", ExitCodes.INVALID);
         }
         if (versionMargin < 0) {
-            throw new ToolException("--version-margin must not be negative.", Main.EXIT_INVALID);
+            throw new ToolException("--version-margin must not be negative.", ExitCodes.INVALID);
         }
         if (Stream.of(at, before, deletedSince).filter(Objects::nonNull).count() != 1
                 || (deletedSince != null && deleteNewer)) {
             throw new ToolException(
                     "Specify one of --at, --before and --deleted-since. --delete-newer excludes --deleted-since.",
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
         Moment since = pastMoment(deletedSince);
         if (since != null) {
@@ -88,7 +88,7 @@ final class RecoverCommand extends LiveRestoreCommand {
     private int recover(ZnodeSession session, @Nullable Moment moment, PrintWriter out) throws IOException {
         Optional<String> lag = historyLag(session, path, moment);
         if (lag.isPresent()) {
-            throw new ToolException(lag.get() + " Nothing was changed.", Main.EXIT_FINDINGS);
+            throw new ToolException(lag.get() + " Nothing was changed.", ExitCodes.FINDINGS);
         }
         PastSubtree subtree = query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);

@@ -65,7 +65,7 @@ final class ReloadCommand extends EnsembleCommand {
         EnsembleAccess ensemble = one ? access(arguments) : access(arguments.get(0));
         EnsembleStatus status = ensemble.status();
         if (!status.standalone() && status.config() == null) {
-            throw new ToolException(describe(status) + " Nothing was changed.", Main.EXIT_INVALID);
+            throw new ToolException(describe(status) + " Nothing was changed.", ExitCodes.INVALID);
         }
         List<Member> members = one
                 ? List.of(status.member(id).orElseThrow(() -> invalid("Server " + id + " is not a member")))
@@ -74,7 +74,7 @@ final class ReloadCommand extends EnsembleCommand {
     }
 
     private ReloadOutcome reloadLocally(Duration timeout) {
-        Path file = config == null ? Path.of(main().properties().getOrDefault("zookit.config", "zoo.cfg")) : config;
+        Path file = config == null ? Path.of(context().properties().getOrDefault("zookit.config", "zoo.cfg")) : config;
         if (Files.isDirectory(file)) {
             throw invalid(file + " is a directory. Specify the configuration file, such as " + file.resolve("zoo.cfg"));
         }

@@ -47,14 +47,14 @@ record ReloadOutcome(String server, State state, @Nullable ReloadReport report, 
         boolean unknown = outcomes.stream().anyMatch(outcome -> outcome.state == State.UNKNOWN);
         if (dryRun ? rejected || valid == 0 : valid == 0 && !unknown) {
             out.println("Nothing was changed.");
-            return Main.EXIT_INVALID;
+            return ExitCodes.INVALID;
         }
         boolean restart = outcomes.stream().anyMatch(ReloadOutcome::needsRestart);
         out.println((dryRun ? "Validated " : "Reloaded ") + valid + " of " + outcomes.size()
                 + (outcomes.size() == 1 ? " server." : " servers.")
                 + (restart ? " Some changes need a restart." : "")
                 + (dryRun ? " Nothing was changed." : ""));
-        return valid == outcomes.size() && !restart ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        return valid == outcomes.size() && !restart ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 
     private void print(boolean dryRun, PrintWriter out) {

@@ -6,16 +6,12 @@ import io.zookit.backup.RestoreSummary;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Restores a backup to a running ensemble. */
 @Command(
@@ -23,13 +19,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Write the znodes of a backup to a running ensemble. Nothing that exists is changed without --overwrite.",
         mixinStandardHelpOptions = true)
-final class RestoreCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+final class RestoreCommand extends ToolCommand {
     @Mixin
     private ServerOptions server = new ServerOptions();
 
@@ -82,19 +72,19 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Main tools = Console.require(main);
-        CommandLine line = Console.require(spec).commandLine();
+        ToolContext context = context();
+        CommandLine line = commandLine();
         PrintWriter out = line.getOut();
-        TerminalProgress progress = new TerminalProgress(line.getErr(), tools.properties(), "znodes written");
+        TerminalProgress progress = new TerminalProgress(line.getErr(), context.properties(), "znodes written");
         RestoreOptions options;
         try {
             options = new RestoreOptions(path, only, !withoutAcls, overwriting, numbers, epochMargin, versionMargin);
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
-        Restore restore = new Restore(server.connection(servers, tools.properties(), line), progress);
+        Restore restore = new Restore(server.connection(servers, context.properties(), line), progress);
         RestoreSummary summary;
-        try (BackupFile source = BackupFile.toRead(file, tools.properties())) {
+        try (BackupFile source = BackupFile.toRead(file, context)) {
             summary = restore.run(source.path(), options);
         } catch (IOException unreadable) {
             throw new ToolException(file + " cannot be read: " + unreadable);
@@ -106,6 +96,6 @@ final class RestoreCommand implements Callable<Integer> {
         out.flush();
         summary.warnings().forEach(warning -> line.getErr().println("warning: " + warning));
         line.getErr().flush();
-        return summary.notes().isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+        return summary.notes().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 }

@@ -36,7 +36,7 @@ final class ResyncCommand extends EnsembleCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        DataLocation data = DataLocation.parse(file, main());
+        DataLocation data = DataLocation.parse(file, context());
         data.requireDirectories();
         if (!data.hasFolder()) {
             throw data.noData();
@@ -45,9 +45,9 @@ final class ResyncCommand extends EnsembleCommand {
         if (!options.isMember()) {
             throw refusal(file + " is not the configuration of an ensemble member. Nothing was changed.");
         }
-        DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(main()));
+        DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(context()));
         CreatedFiles created = CreatedFiles.since(data.directories());
-        try (DataRepair repair = new DataRepair(data.load(main()), site, options)) {
+        try (DataRepair repair = new DataRepair(data.load(context()), site, options)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
             requireGoodCopy();
@@ -60,7 +60,7 @@ final class ResyncCommand extends EnsembleCommand {
             created.giveToOwners();
         }
         out().println("Start the server. It copies the data from the leader.");
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private void requireGoodCopy() throws InterruptedException {

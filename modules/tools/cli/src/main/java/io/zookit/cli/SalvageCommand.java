@@ -35,7 +35,7 @@ final class SalvageCommand extends RebuildCommand {
         if (!Files.isRegularFile(file)) {
             throw invalid(file + " is not a file. Specify the server's zoo.cfg");
         }
-        DataLocation place = DataLocation.parse(file.toString(), main());
+        DataLocation place = DataLocation.parse(file.toString(), context());
         boolean isMember = place.config().mode() == Mode.QUORUM;
         if (isMember && !restored) {
             throw EnsembleAccess.refusal(
@@ -43,7 +43,7 @@ final class SalvageCommand extends RebuildCommand {
                             + " If they have lost it too, use force-quorum. If you have restored its files from a copy"
                             + " of a running server, add --restored. Nothing was changed.");
         }
-        ReadableData data = ReadableData.read(place, main(), out());
+        ReadableData data = ReadableData.read(place, context(), out());
         if (data.lostState().isEmpty()) {
             throw EnsembleAccess.refusal("The data is complete, so there is nothing to salvage. Nothing was changed.");
         }
@@ -54,14 +54,14 @@ final class SalvageCommand extends RebuildCommand {
             describe("The server", data, epoch);
         }
         if (isDryRun()) {
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
         if (!isConfirmed("Continue with this data?")) {
             out().println("Nothing was changed. Add --yes to continue with this data.");
-            return Main.EXIT_FINDINGS;
+            return ExitCodes.FINDINGS;
         }
-        data.requireUnchanged(place, main());
-        int exitCode = Main.EXIT_NORMAL;
+        data.requireUnchanged(place, context());
+        int exitCode = ExitCodes.NORMAL;
         if (restored) {
             acceptCopy(place, data);
         } else {
@@ -98,7 +98,7 @@ final class SalvageCommand extends RebuildCommand {
         long zxid = data.state().zxid();
         Map<String, String> values = data.values().accepting(zxid, IntegritySettings.of(place.config()));
         if (data.isConsistent()) {
-            ReadableData.putValues(place, main(), values);
+            ReadableData.putValues(place, context(), values);
         } else {
             replace(place, data, zxid, values, null, System.currentTimeMillis());
         }

@@ -70,7 +70,8 @@ final class ShadowCommand {
 
         @Override
         public Integer call() throws IOException {
-            ShadowSource ensemble = ShadowSource.read(source, tls.properties(main().properties()));
+            ShadowSource ensemble =
+                    ShadowSource.read(source, tls.properties(context().properties()));
             directory().create(ensemble, port, adminPort, overrides);
             Config config = directory().read(Map.of());
             out().println("Wrote " + directory().configuration() + ". The members will log this shadow as server "
@@ -87,7 +88,7 @@ final class ShadowCommand {
                         + config.text("admin.serverPort").orElse("") + "/console");
             }
             out().flush();
-            return Main.EXIT_NORMAL;
+            return ExitCodes.NORMAL;
         }
     }
 
@@ -105,7 +106,7 @@ final class ShadowCommand {
 
         @Override
         public Integer call() throws IOException {
-            Config shadow = directory().read(main().properties());
+            Config shadow = directory().read(context().properties());
             ShadowRecord record = ShadowRecord.read(shadow.dataDir());
             ShadowReport report = new ShadowReport(
                     record, Surroundings.ofMachine("tool").clock().wallMillis());
@@ -113,7 +114,7 @@ final class ShadowCommand {
             if (config != shadow) {
                 report.addConfiguration(
                         config,
-                        StartupCheck.ofConfiguration(config, main().pluginSource())
+                        StartupCheck.ofConfiguration(config, context().pluginSource())
                                 .problems());
                 report.addConfiguration(config, MigrationNotes.of(config));
             } else {
@@ -129,13 +130,13 @@ final class ShadowCommand {
                 report.print(out());
             }
             out().flush();
-            return report.verdict() == ShadowReport.Verdict.READY ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+            return report.verdict() == ShadowReport.Verdict.READY ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
         }
 
         private void addData(ShadowReport report, Config shadow, Config config) {
             ServerHeap heap = ServerHeap.ofThisJvm();
             for (int read = 1; read <= READS; read++) {
-                try (DataCheck data = new DataCheck(new DataLocation(directory().toString(), shadow), main())) {
+                try (DataCheck data = new DataCheck(new DataLocation(directory().toString(), shadow), context())) {
                     Storage storage = data.storage()
                             .orElseThrow(() -> new CorruptStorageException(
                                     data.findings().get(0).text()));
@@ -161,7 +162,7 @@ final class ShadowCommand {
         /** Returns the ACL schemes of a configuration. If it is unknown or invalid, assumes all of ZooKeeper's standard schemes. */
         private Set<String> schemes(Config config, boolean unknown) {
             Set<String> schemes = new HashSet<>();
-            var unused = Plugins.check(config, main().pluginSource(), Surroundings.ofMachine("tool"), plugins -> {
+            var unused = Plugins.check(config, context().pluginSource(), Surroundings.ofMachine("tool"), plugins -> {
                 plugins.authSchemes().forEach(scheme -> schemes.add(scheme.scheme()));
                 return List.of();
             });

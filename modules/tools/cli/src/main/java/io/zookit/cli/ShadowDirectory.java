@@ -183,6 +183,6 @@ record ShadowDirectory(Path path) {
     }
 
     private static ToolException invalid(String message) {
-        return new ToolException(message, Main.EXIT_INVALID);
+        return new ToolException(message, ExitCodes.INVALID);
     }
 }

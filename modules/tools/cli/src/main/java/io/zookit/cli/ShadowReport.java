@@ -65,8 +65,8 @@ final class ShadowReport {
         if (record.sinceMillis() == 0) {
             missing.add("The shadow has never synchronized with a leader. Read its log.");
         } else {
-            figures.put("since", HistoryCommand.time(record.sinceMillis()));
-            figures.put("until", HistoryCommand.time(record.untilMillis()));
+            figures.put("since", Timestamps.format(record.sinceMillis()));
+            figures.put("until", Timestamps.format(record.untilMillis()));
             summary.add("Observed: " + figures.get("since") + " to " + figures.get("until"));
             assessDigests(nowMillis);
         }

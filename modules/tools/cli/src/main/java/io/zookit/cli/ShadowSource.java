@@ -54,7 +54,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
         if (!source.matches("[^/]+:[0-9]+")) {
             throw new ToolException(
                     source + " is not an existing file, HOST:CLIENT_PORT or HOST:QUORUM_PORT:ELECTION_PORT.",
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
         try {
             if (source.matches("[^,]+:[0-9]+:[0-9]+")) {
@@ -72,7 +72,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
             throw new ToolException(
                     "Cannot read the membership from " + source + ": " + failure
                             + ". If that port requires TLS or SASL, specify a member's zoo.cfg.",
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
     }
 
@@ -85,7 +85,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
                             ? file
                                     + " describes a standalone server, which accepts no shadow. Start Zookit on a copy of its data instead."
                             : String.join("\n", errors),
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
         Map<String, String> entries = entries(config);
         // The member's myid file is readable only on its own machine.
@@ -116,7 +116,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
                                 + Escapes.controls(text.lines().findFirst().orElse(""))
                                 + "\"). Specify a member's zoo.cfg, or its address from a server line, such as "
                                 + server.bracketedHost() + ":2888:3888. A standalone server accepts no shadow.",
-                        Main.EXIT_INVALID));
+                        ExitCodes.INVALID));
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=2000", "initLimit=10", "syncLimit=5", "reconfigEnabled=" + (membership.version() != 0)));
         text.lines()

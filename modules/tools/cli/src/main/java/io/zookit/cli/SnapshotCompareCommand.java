@@ -10,13 +10,9 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Compares the subtree sizes of two snapshot files, level by level. Implements {@code zkSnapshotComparer.sh}. */
 @Command(
@@ -24,13 +20,7 @@ import picocli.CommandLine.Spec;
         description =
                 "Compare the znode counts and data sizes of two snapshot files, level by level. The server may be running.",
         mixinStandardHelpOptions = true)
-final class SnapshotCompareCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+final class SnapshotCompareCommand extends ToolCommand {
     @Option(
             names = {"-l", "--left"},
             required = true,
@@ -72,7 +62,7 @@ final class SnapshotCompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
+        PrintWriter out = out();
         SubtreeSizes left = read(leftFile, out);
         SubtreeSizes right = read(rightFile, out);
         Comparison comparison = new Comparison(left, right, out);
@@ -87,12 +77,12 @@ final class SnapshotCompareCommand implements Callable<Integer> {
         }
         out.println("All layers compared.");
         out.flush();
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private SubtreeSizes read(String file, PrintWriter out) throws IOException {
-        SubtreeSizes sums = new SubtreeSizes(SnapshotFileCommand.read(file, Console.require(main), Main.EXIT_FINDINGS)
-                .tree());
+        SubtreeSizes sums = new SubtreeSizes(
+                SnapshotFileCommand.read(file, context(), ExitCodes.FINDINGS).tree());
         int levels = levels(sums);
         out.println(file);
         out.println("Node count: " + (sums.top().descendants() + 1));
@@ -111,7 +101,7 @@ final class SnapshotCompareCommand implements Callable<Integer> {
     }
 
     private void prompt(Comparison comparison, PrintWriter out) throws IOException {
-        BufferedReader answers = Main.answers();
+        BufferedReader answers = context().inputReader();
         int depth = 0;
         while (depth < comparison.levels) {
             out.println("Current depth is " + depth);

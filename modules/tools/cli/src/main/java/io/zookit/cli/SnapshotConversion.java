@@ -22,7 +22,7 @@ import java.util.Map;
  * Rewrites the snapshots of a {@code mapdb} storage in another format, and keeps the log. Each copy is read back and
  * compared before it atomically replaces the original, so the data is usable after an interruption.
  */
-record SnapshotConversion(Main tools, DataLocation place, String format, PrintWriter out) {
+record SnapshotConversion(ToolContext context, DataLocation place, String format, PrintWriter out) {
     /** The name of the setting, and of the value in which the storage keeps the format of its directory. */
     static final String FORMAT = "snapshotFormat";
 
@@ -37,7 +37,7 @@ record SnapshotConversion(Main tools, DataLocation place, String format, PrintWr
     static DataLocation withFormat(DataLocation place, String format) {
         if (!place.storage().equals(STORAGE)) {
             throw new ToolException(
-                    "--snapshot-format requires the storage mapdb, not " + place.storage(), Main.EXIT_INVALID);
+                    "--snapshot-format requires the storage mapdb, not " + place.storage(), ExitCodes.INVALID);
         }
         place.config()
                 .entry(KEY)
@@ -45,7 +45,7 @@ record SnapshotConversion(Main tools, DataLocation place, String format, PrintWr
                 .ifPresent(entry -> {
                     throw new ToolException(
                             entry.shown() + " would undo the conversion. Change or remove the key first",
-                            Main.EXIT_INVALID);
+                            ExitCodes.INVALID);
                 });
         return new DataLocation(place.text(), place.config().withKeysOf(Config.of(Map.of(KEY, format)), KEY::equals));
     }
@@ -57,7 +57,7 @@ record SnapshotConversion(Main tools, DataLocation place, String format, PrintWr
                 directory.toString(), StorageAdapters.configuration(place.config(), STORAGE, directory, directory));
         boolean complete = true;
         Directories.delete(directory);
-        try (DataLocation.Opened copy = temporary.openEmpty(tools)) {
+        try (DataLocation.Opened copy = temporary.openEmpty(context)) {
             for (long zxid : storage.snapshots().zxids()) {
                 Path original = file(place, zxid);
                 try {

@@ -14,30 +14,19 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Prints one snapshot file as text, or as JSON for disk usage viewers. Implements {@code zkSnapShotToolkit.sh}. */
 @Command(
         name = "snapshot",
         description = "Print the znodes and sessions of one snapshot file. The server may be running.",
         mixinStandardHelpOptions = true)
-final class SnapshotFileCommand implements Callable<Integer> {
+final class SnapshotFileCommand extends ToolCommand {
     private static final int FIRST_INODE = 1001;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US)
             .withZone(ZoneId.systemDefault());
-
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
 
     @Option(names = "-d", description = "Print the data of each znode too, in Base64.")
     private boolean withData;
@@ -50,15 +39,15 @@ final class SnapshotFileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
-        StoredState state = read(file, Console.require(main), Main.EXIT_INVALID);
+        PrintWriter out = out();
+        StoredState state = read(file, context(), ExitCodes.INVALID);
         if (json) {
             printJson(state, out);
         } else {
             printText(state, out);
         }
         out.flush();
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     /**
@@ -66,13 +55,13 @@ final class SnapshotFileCommand implements Callable<Integer> {
      *
      * @param exitCodeWhenMissing the exit code of the corresponding Apache ZooKeeper tool for a missing file
      */
-    static StoredState read(String file, Main tools, int exitCodeWhenMissing) throws IOException {
+    static StoredState read(String file, ToolContext context, int exitCodeWhenMissing) throws IOException {
         Path path = Path.of(file);
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new ToolException(
                     "File '" + path.toAbsolutePath() + "' does not exist or is not readable.", exitCodeWhenMissing);
         }
-        return StoredFile.of(path).state(tools);
+        return StoredFile.of(path).state(context);
     }
 
     private void printText(StoredState state, PrintWriter out) {

@@ -59,7 +59,7 @@ final class StatusCommand extends EnsembleCommand {
             throw invalid("--every and --timeout must be from 1 to " + SECONDS_MAX);
         }
         EnsembleAccess ensemble = access(servers, (int) TimeUnit.SECONDS.toMillis(timeoutSeconds), LOOKUP_LIFETIME);
-        boolean redraws = watch && main().properties().containsKey("zookit.screen");
+        boolean redraws = watch && context().properties().containsKey("zookit.screen");
         PrintWriter out = out();
         while (true) {
             EnsembleStatus status = noWrite ? ensemble.status() : ensemble.statusAfterWrites();
@@ -80,8 +80,8 @@ final class StatusCommand extends EnsembleCommand {
 
     private static int exitCode(EnsembleStatus.Health health) {
         return switch (health) {
-            case HEALTHY -> Main.EXIT_NORMAL;
-            case DEGRADED -> Main.EXIT_FINDINGS;
+            case HEALTHY -> ExitCodes.NORMAL;
+            case DEGRADED -> ExitCodes.FINDINGS;
             case UNAVAILABLE -> EXIT_UNAVAILABLE;
             case UNKNOWN -> EXIT_UNKNOWN;
         };

@@ -24,6 +24,12 @@ import java.util.stream.Stream;
  * storages may be copied while their server runs; see {@link LocalServer}.
  */
 final class StorageCopy {
+    /** The part of the data that the caller needs. */
+    enum Scope {
+        NEWEST_STATE,
+        HISTORY
+    }
+
     private final DataLocation place;
     private final Path directory;
 
@@ -35,19 +41,17 @@ final class StorageCopy {
     /**
      * Opens a copy, passes it to a function, and deletes it. A storage whose files are unknown is opened in place, which
      * fails while its server runs.
-     *
-     * @param withHistory whether more than the newest state is needed
      */
-    static <T> T read(DataLocation place, Main tools, boolean withHistory, Function<Storage, T> reader) {
+    static <T> T read(DataLocation place, ToolContext context, Scope scope, Function<Storage, T> reader) {
         if (!place.hasFolder()) {
-            try (DataLocation.Opened opened = place.read(tools)) {
+            try (DataLocation.Opened opened = place.read(context)) {
                 return reader.apply(opened.storage());
             }
         }
         try {
             StorageCopy copy = new StorageCopy(place, Files.createTempDirectory("zookit-copy"));
             try {
-                return copy.read(tools, withHistory, reader);
+                return copy.read(context, scope, reader);
             } finally {
                 copy.delete();
             }
@@ -57,9 +61,9 @@ final class StorageCopy {
         }
     }
 
-    private <T> T read(Main tools, boolean withHistory, Function<Storage, T> reader) throws IOException {
+    private <T> T read(ToolContext context, Scope scope, Function<Storage, T> reader) throws IOException {
         String storage = place.storage();
-        if (withHistory || !StorageOwnership.isStandard(storage.substring(storage.lastIndexOf('+') + 1))) {
+        if (scope == Scope.HISTORY || !StorageOwnership.isStandard(storage.substring(storage.lastIndexOf('+') + 1))) {
             copyAll();
         } else {
             copyNewestState();
@@ -69,12 +73,12 @@ final class StorageCopy {
                 storage,
                 Files.createDirectories(counterpart(place.config().dataDir())),
                 Files.createDirectories(counterpart(place.config().dataLogDir())));
-        try (Storage copy = new DataLocation(place.text(), config).load(tools)) {
+        try (Storage copy = new DataLocation(place.text(), config).load(context)) {
             try {
                 copy.open();
             } catch (CorruptStorageException | UnreadableStorageException damaged) {
                 // A history query reads up to the damage, and reports it.
-                if (!withHistory || copy.archive().isEmpty()) {
+                if (scope == Scope.NEWEST_STATE || copy.archive().isEmpty()) {
                     throw damaged;
                 }
             }

@@ -25,9 +25,6 @@ import java.util.regex.Pattern;
  */
 record StoredFile(Path path, String storage, String folder) {
     private static final Pattern ZXID = Pattern.compile("(?:log|snapshot)\\.([0-9a-fA-F]{1,16})(?![0-9a-fA-F])");
-    /** The id of the storage plugin that uses Apache ZooKeeper's file format. */
-    static final String APACHE_STORAGE = "files";
-
     private static final String APACHE_FOLDER = "version-2";
     private static final String APACHE_LOG = "5a4b4c47";
     private static final String APACHE_SNAPSHOT = "5a4b534e";
@@ -42,16 +39,16 @@ record StoredFile(Path path, String storage, String folder) {
                 || magic.equals(APACHE_SNAPSHOT)
                 || magic.startsWith(GZIP)
                 || magic.equals(SNAPPY)) {
-            return new StoredFile(path, APACHE_STORAGE, APACHE_FOLDER);
+            return new StoredFile(path, DataLocation.APACHE_STORAGE, APACHE_FOLDER);
         }
         Path folder = path.toAbsolutePath().getParent();
         String storage = folder == null ? "" : new StoredData(folder, 0).storage();
-        if (folder == null || storage.isEmpty() || storage.equals(APACHE_STORAGE)) {
+        if (folder == null || storage.isEmpty() || storage.equals(DataLocation.APACHE_STORAGE)) {
             throw new ToolException(
                     "Invalid magic number for " + path.getFileName()
                             + ": not a log or snapshot in Apache's format. A file of another storage must be in that storage's"
                             + " directory, such as mapdb-1",
-                    Main.EXIT_INVALID);
+                    ExitCodes.INVALID);
         }
         return new StoredFile(path, storage, String.valueOf(folder.getFileName()));
     }
@@ -71,11 +68,11 @@ record StoredFile(Path path, String storage, String folder) {
     }
 
     /** Loads the state from this file, which must be a snapshot. */
-    StoredState state(Main tools) throws IOException {
-        return read("snapshot", tools, storage -> {
+    StoredState state(ToolContext context) throws IOException {
+        return read("snapshot", context, storage -> {
             List<Long> zxids = storage.snapshots().zxids();
             if (zxids.isEmpty()) {
-                throw new ToolException(path + " is no snapshot", Main.EXIT_FINDINGS);
+                throw new ToolException(path + " is no snapshot", ExitCodes.FINDINGS);
             }
             return StoredState.ofSnapshot(storage.snapshots(), zxids.get(0));
         });
@@ -86,7 +83,7 @@ record StoredFile(Path path, String storage, String folder) {
      *
      * @param word the file name prefix, {@code log} or {@code snapshot}
      */
-    <T> T read(String word, Main tools, Function<Storage, T> reading) throws IOException {
+    <T> T read(String word, ToolContext context, Function<Storage, T> reading) throws IOException {
         Path alone = Files.createTempDirectory("zookit-file");
         try {
             Path copy = Files.createDirectory(alone.resolve(folder)).resolve(name(word));
@@ -100,13 +97,13 @@ record StoredFile(Path path, String storage, String folder) {
                 Files.copy(path, copy);
             }
             try (DataLocation.Opened opened =
-                    DataLocation.parse(storage + ":" + alone, tools).read(tools)) {
+                    DataLocation.parse(storage + ":" + alone, context).read(context)) {
                 return reading.apply(opened.storage());
             }
         } catch (StorageException | BrokenSnapshotException unusable) {
             String why = String.valueOf(unusable.getMessage())
                     .replace(alone + alone.getFileSystem().getSeparator(), "");
-            throw new ToolException(path + ": " + why, Main.EXIT_FINDINGS);
+            throw new ToolException(path + ": " + why, ExitCodes.FINDINGS);
         } finally {
             Directories.delete(alone);
         }

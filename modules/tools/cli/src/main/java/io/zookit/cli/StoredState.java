@@ -45,7 +45,7 @@ final class StoredState {
 
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
     private final SortedMap<Long, Integer> sessions = new TreeMap<>();
-    private final List<String> remarks = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private long snapshotZxid;
     private boolean snapshotHasDigest;
     private long replayed;
@@ -78,9 +78,9 @@ final class StoredState {
         StateReader reader = new StateReader(storage, failure -> skipped.add("passed over: " + failure.getMessage()));
         StoredState state = reader.loadSnapshot(zxid -> ofSnapshot(storage.snapshots(), zxid, digestCheck))
                 .orElseGet(StoredState::new);
-        state.remarks.addAll(skipped);
+        state.warnings.addAll(skipped);
         digestCheck.accepted().ifPresent(mismatch -> {
-            state.remarks.add("used despite a digest mismatch: " + mismatch);
+            state.warnings.add("used despite a digest mismatch: " + mismatch);
             state.differs = true;
         });
         try {
@@ -92,7 +92,7 @@ final class StoredState {
             onDamage.accept(failure);
         }
         if (state.mismatches > 0) {
-            state.remarks.add(state.mismatches + " transactions, the first " + Zxid.text(state.firstMismatch)
+            state.warnings.add(state.mismatches + " transactions, the first " + Zxid.text(state.firstMismatch)
                     + ", have a recorded digest that differs from the digest after replay");
         }
         return state;
@@ -247,8 +247,8 @@ final class StoredState {
     }
 
     /** Returns the warnings: problems that would not prevent startup. */
-    List<String> remarks() {
-        return remarks;
+    List<String> warnings() {
+        return warnings;
     }
 
     private final class Loading implements SnapshotSink {

@@ -3,13 +3,8 @@ package io.zookit.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /**
  * Prints the znode count and data size of each subtree in a snapshot. Implements
@@ -19,13 +14,7 @@ import picocli.CommandLine.Spec;
         name = "subtree",
         description = "Count the znodes and bytes below each znode of one snapshot file. The server may be running.",
         mixinStandardHelpOptions = true)
-final class SubtreeCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Main main;
-
-    @Spec
-    private @Nullable CommandSpec spec;
-
+final class SubtreeCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The file, such as version-2/snapshot.100000001.")
     private String file = "";
 
@@ -40,8 +29,8 @@ final class SubtreeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = Console.require(spec).commandLine().getOut();
-        StoredState state = SnapshotFileCommand.read(file, Console.require(main), Main.EXIT_FINDINGS);
+        PrintWriter out = out();
+        StoredState state = SnapshotFileCommand.read(file, context(), ExitCodes.FINDINGS);
         int top = SubtreeSizes.depthOf(start);
         new SubtreeSizes(state.tree(), start).forEach((path, sum) -> {
             int level = sum.depth() - top;
@@ -55,6 +44,6 @@ final class SubtreeCommand implements Callable<Integer> {
         });
         out.println();
         out.flush();
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 }

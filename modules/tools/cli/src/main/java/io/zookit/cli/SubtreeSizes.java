@@ -77,7 +77,7 @@ final class SubtreeSizes {
     SubtreeSizes(DataTree tree, String start) {
         Znode first = tree.find(start);
         if (first == null) {
-            throw new ToolException("There is no znode " + start, Main.EXIT_FINDINGS);
+            throw new ToolException("There is no znode " + start, ExitCodes.FINDINGS);
         }
         this.start = start;
         this.top = new Sum(depthOf(start), first);

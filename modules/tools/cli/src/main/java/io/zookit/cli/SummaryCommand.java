@@ -42,10 +42,10 @@ final class SummaryCommand extends DataCommand {
     @Override
     int run(Storage storage, PrintWriter out) {
         StoredState state = StoredState.of(storage);
-        state.remarks().forEach(remark -> out.println("note: " + remark));
+        state.warnings().forEach(warning -> out.println("note: " + warning));
         walk(state);
         print(state, storage.snapshots().zxids().size(), out);
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private void walk(StoredState state) {

@@ -17,12 +17,16 @@ abstract class ToolCommand implements Callable<Integer> {
         return Console.require(spec).commandLine();
     }
 
-    final Main main() {
-        return (Main) Console.require(spec).root().userObject();
+    final ToolContext context() {
+        return (ToolContext) Console.require(spec).root().userObject();
     }
 
     final PrintWriter out() {
         return commandLine().getOut();
+    }
+
+    final PrintWriter err() {
+        return commandLine().getErr();
     }
 
     final ParameterException invalid(String message) {

@@ -7,7 +7,7 @@ final class ToolException extends RuntimeException {
     private final int exitCode;
 
     ToolException(String message) {
-        this(message, Main.EXIT_NO_DATA_ACCESS);
+        this(message, ExitCodes.NO_DATA_ACCESS);
     }
 
     /** Creates an exception with a specific exit code, such as that of the corresponding Apache ZooKeeper tool. */

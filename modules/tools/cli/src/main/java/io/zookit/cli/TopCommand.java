@@ -120,7 +120,7 @@ final class TopCommand extends QueryCommand {
     }
 
     private boolean redraws() {
-        return main().properties().containsKey(SCREEN_PROPERTY) && seconds > 0;
+        return context().properties().containsKey(SCREEN_PROPERTY) && seconds > 0;
     }
 
     private String text(Map<?, ?> rankings) {
@@ -136,7 +136,7 @@ final class TopCommand extends QueryCommand {
         // Throws if the response reports an error, so that the exit code shows it even with --json.
         Map<?, ?> fields = read(answer);
         out().print(printsJson() ? "" : text(fields));
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private String fetch() {

@@ -42,7 +42,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
     @Option(
             names = "--deletion",
             paramLabel = "ZXID",
-            converter = DumpCommand.ZxidText.class,
+            converter = HexConverter.class,
             description = "Undo this deletion, as --list identifies it.")
     private @Nullable Long chosen;
 
@@ -61,7 +61,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
     @Override
     int run(PrintWriter out) throws IOException {
         if (pauseSeconds < 0) {
-            throw new ToolException("--pause must not be negative.", Main.EXIT_INVALID);
+            throw new ToolException("--pause must not be negative.", ExitCodes.INVALID);
         }
         Moment limit = moment(before);
         long pauseMillis = TimeUnit.SECONDS.toMillis(pauseSeconds);
@@ -69,10 +69,10 @@ final class UndeleteCommand extends LiveRestoreCommand {
             return list(path.isEmpty() ? "/" : path, limit, pauseMillis, out);
         }
         if (ungrouped) {
-            throw new ToolException("--ungrouped requires --list.", Main.EXIT_INVALID);
+            throw new ToolException("--ungrouped requires --list.", ExitCodes.INVALID);
         }
         if (path.isEmpty() && chosen == null) {
-            throw new ToolException("Specify a PATH, or use --list.", Main.EXIT_INVALID);
+            throw new ToolException("Specify a PATH, or use --list.", ExitCodes.INVALID);
         }
         path = path.isEmpty() ? "/" : path;
         return connected(session -> undelete(session, limit, pauseMillis, out));
@@ -94,7 +94,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
         });
         HistoryRange range = query(HistoryQueries::range);
         for (Deletion each : found.deletions()) {
-            out.println(HistoryCommand.time(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
+            out.println(Timestamps.format(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
                     + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
                     + HistoryText.printable(each.root()));
         }
@@ -106,9 +106,9 @@ final class UndeleteCommand extends LiveRestoreCommand {
         if (found.omitted() > 0) {
             out.println("note: The list is truncated, and lacks " + found.omitted()
                     + " deletions. Specify a deeper PATH, or use --before.");
-            return Main.EXIT_FINDINGS;
+            return ExitCodes.FINDINGS;
         }
-        return Main.EXIT_NORMAL;
+        return ExitCodes.NORMAL;
     }
 
     private int undelete(ZnodeSession session, @Nullable Moment limit, long pauseMillis, PrintWriter out)
@@ -119,7 +119,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
             throw new ToolException(
                     lag.get()
                             + " Nothing was restored. To undo a deletion that this history contains, use --list and --deletion.",
-                    Main.EXIT_FINDINGS);
+                    ExitCodes.FINDINGS);
         }
         DeletedSubtree deleted = query(history -> lastZxid == null
                 ? history.lastDeletion(path, limit, pauseMillis)
@@ -130,7 +130,7 @@ final class UndeleteCommand extends LiveRestoreCommand {
         boolean whole = deleted.subtree().znodes().containsKey(path);
         String where = whole ? " of " : " below ";
         out.println(who + " deleted " + deletion.znodes() + " znodes" + where + HistoryText.printable(path) + " at "
-                + HistoryCommand.time(deletion.firstTime()) + " (zxid " + Zxid.text(deletion.firstZxid()) + " to "
+                + Timestamps.format(deletion.firstTime()) + " (zxid " + Zxid.text(deletion.firstZxid()) + " to "
                 + Zxid.text(deletion.lastZxid()) + ").");
 
         SubtreeRecovery.Mode mode = overwrite ? SubtreeRecovery.Mode.OVERWRITE : SubtreeRecovery.Mode.CREATE_MISSING;

@@ -25,19 +25,19 @@ import picocli.CommandLine.Parameters;
                         + " is a backup file, or - for standard input, verify and summarize the backup.",
         mixinStandardHelpOptions = true)
 final class VerifyCommand extends ToolCommand {
-    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + Main.PLACE)
+    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + DataLocation.HELP)
     private String place = "";
 
     private int damagedFiles;
     private boolean historyHasGap;
 
     /** What is printed about the state. The tree is not kept, because the heap may not hold it beside that of a snapshot. */
-    private record Summary(String text, List<String> remarks, boolean differsFromLog) {
+    private record Summary(String text, List<String> warnings, boolean differsFromLog) {
         static Summary of(StoredState state) {
             return new Summary(
                     Zxid.text(state.zxid()) + ", " + state.tree().nodeCount() + " znodes, digest "
                             + state.tree().digest(),
-                    state.remarks(),
+                    state.warnings(),
                     state.differsFromLog());
         }
     }
@@ -45,8 +45,8 @@ final class VerifyCommand extends ToolCommand {
     @Override
     public Integer call() {
         try {
-            Integer backup = BackupText.verify(place, main().properties(), out());
-            return backup != null ? backup : verify(DataLocation.parse(place, main()));
+            Integer backup = BackupText.verify(place, context(), out());
+            return backup != null ? backup : verify(DataLocation.parse(place, context()));
         } finally {
             out().flush();
         }
@@ -54,7 +54,7 @@ final class VerifyCommand extends ToolCommand {
 
     private int verify(DataLocation data) {
         data.requireDirectories();
-        try (DataCheck check = new DataCheck(data, main())) {
+        try (DataCheck check = new DataCheck(data, context())) {
             if (check.isEmpty()) {
                 throw data.noData();
             }
@@ -62,12 +62,12 @@ final class VerifyCommand extends ToolCommand {
             Optional<Summary> state = check.loadState().map(Summary::of);
             check.storage().ifPresent(this::verifyFiles);
 
-            state.ifPresent(loaded -> loaded.remarks().forEach(remark -> out().println("note: " + remark)));
+            state.ifPresent(loaded -> loaded.warnings().forEach(warning -> out().println("note: " + warning)));
             UnencodedData.warnings(data.config()).forEach(warning -> out().println("note: " + warning));
             check.findings().forEach(damage -> out().println(
                             (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
             boolean valid = !check.hasLostState() && report(state.orElseThrow());
-            return valid && check.findings().isEmpty() ? Main.EXIT_NORMAL : Main.EXIT_FINDINGS;
+            return valid && check.findings().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
         }
     }
 

@@ -35,7 +35,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,8 +55,8 @@ final class ConversionTest {
     private final ReferenceQueue<byte[]> forgotten = new ReferenceQueue<>();
     private @Nullable Reference<byte[]> written;
 
-    private final Main tools =
-            new Main(Map.of(), PluginSource.instances(new FilesStorageProvider(), new WatchedProvider()));
+    private final PluginSource plugins = PluginSource.instances(new FilesStorageProvider(), new WatchedProvider());
+    private final ToolContext tools = TestTools.context(plugins);
 
     /** The storage {@code mapdb}, which tells when a snapshot is read, and what was written. */
     private final class WatchedProvider implements StorageProvider {
@@ -184,7 +183,7 @@ final class ConversionTest {
 
     private String run(int exitCode, String... arguments) {
         StringWriter text = new StringWriter();
-        CommandLine line = tools.commandLine();
+        CommandLine line = TestTools.commandLine(plugins);
         line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
         assertEquals(exitCode, line.execute(arguments), text.toString());
         return text.toString();
@@ -223,11 +222,11 @@ final class ConversionTest {
         atReading = () -> {
             throw new OutOfMemoryError("Java heap space, as a test wants it");
         };
-        String text = run(Main.EXIT_NO_DATA_ACCESS, "convert", "--set-aside", from, to);
+        String text = run(ExitCodes.NO_DATA_ACCESS, "convert", "--set-aside", from, to);
         assertTrue(text.contains("JVMFLAGS"), text);
         assertEquals(before, files());
         atReading = () -> {};
-        run(Main.EXIT_NORMAL, "convert", "--set-aside", from, to);
+        run(ExitCodes.NORMAL, "convert", "--set-aside", from, to);
     }
 
     /** Two trees of half the memory each would not fit. */
@@ -242,7 +241,7 @@ final class ConversionTest {
             }
             assertNotNull(gone, "the data that was written is still held");
         };
-        run(Main.EXIT_NORMAL, "convert", "files:" + directory.resolve("source"), "mapdb:" + directory.resolve("new"));
+        run(ExitCodes.NORMAL, "convert", "files:" + directory.resolve("source"), "mapdb:" + directory.resolve("new"));
     }
 
     private @Nullable Reference<?> removed() {

@@ -17,7 +17,7 @@ class EnsembleCommandsTest {
 
     private int run(String... arguments) {
         PrintWriter writer = new PrintWriter(output, true);
-        return Main.commandLine(Map.of()).setOut(writer).setErr(writer).execute(arguments);
+        return TestTools.commandLine(Map.of()).setOut(writer).setErr(writer).execute(arguments);
     }
 
     @Test

@@ -50,7 +50,7 @@ final class FileToolsTest {
 
     private static Run run(Object... arguments) {
         StringWriter text = new StringWriter();
-        CommandLine line = Main.commandLine(Map.of());
+        CommandLine line = TestTools.commandLine(Map.of());
         line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
         String[] words = Arrays.stream(arguments).map(Object::toString).toArray(String[]::new);
         return new Run(line.execute(words), text.toString());
@@ -60,7 +60,7 @@ final class FileToolsTest {
     private Path log(String storageId, Txn... more) throws IOException {
         Path data = directory.resolve(storageId);
         try (Storage storage = Plugins.loadStorage(
-                DataLocation.parse(storageId + ":" + data, new Main(Map.of())).config(),
+                DataLocation.parse(storageId + ":" + data, TestTools.context()).config(),
                 PluginSource.services(FileToolsTest.class.getClassLoader()),
                 Surroundings.ofMachine("test"))) {
             storage.open();

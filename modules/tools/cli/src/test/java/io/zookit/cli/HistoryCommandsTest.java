@@ -46,7 +46,7 @@ final class HistoryCommandsTest {
     private String run(int exitCode, Object... arguments) {
         log.storage.log().sync();
         StringWriter text = new StringWriter();
-        CommandLine line = Main.commandLine(Map.of("zookit.config", directory.toString()));
+        CommandLine line = TestTools.commandLine(Map.of("zookit.config", directory.toString()));
         line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
         int actual = line.execute(Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
         assertEquals(exitCode, actual, text::toString);

@@ -31,7 +31,7 @@ class PluginNewTest {
 
     private int generate(String kind, String... options) {
         String project = directory.resolve("project").toString();
-        return Main.commandLine(Map.of(
+        return TestTools.commandLine(Map.of(
                         "zookit.plugins", distribution().resolve("plugins").toString()))
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(output, true))

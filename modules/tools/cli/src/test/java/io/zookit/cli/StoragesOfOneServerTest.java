@@ -30,7 +30,7 @@ final class StoragesOfOneServerTest {
     @TempDir
     Path directory = Path.of("");
 
-    private final Main tools = new Main(Map.of());
+    private final ToolContext tools = TestTools.context();
 
     private String file = "";
 
@@ -40,7 +40,7 @@ final class StoragesOfOneServerTest {
 
     private String run(int exitCode, String... arguments) {
         StringWriter text = new StringWriter();
-        CommandLine line = Main.commandLine(Map.of());
+        CommandLine line = TestTools.commandLine(Map.of());
         line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
         assertEquals(exitCode, line.execute(arguments), text.toString());
         return text.toString();

@@ -50,7 +50,7 @@ final class ToolsTest {
 
     private static Run run(String... arguments) {
         StringWriter text = new StringWriter();
-        CommandLine line = Main.commandLine(Map.of());
+        CommandLine line = TestTools.commandLine(Map.of());
         line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
         return new Run(line.execute(arguments), text.toString());
     }
@@ -62,7 +62,7 @@ final class ToolsTest {
     @BeforeEach
     void writeSomeData() {
         source = place("files", "source");
-        Main tools = new Main(Map.of());
+        ToolContext tools = TestTools.context();
         try (Storage storage = Plugins.loadStorage(
                 DataLocation.parse(source, tools).config(),
                 PluginSource.services(ToolsTest.class.getClassLoader()),
@@ -133,31 +133,31 @@ final class ToolsTest {
                         + "server.1=new1:2888:3888\nserver.2=new2:2888:3888:observer\nserver.3=new3:2888:3888\n");
         Files.writeString(data.resolve("myid"), "1");
         Run before = run("members", config.toString());
-        assertEquals(Main.EXIT_NORMAL, before.exitCode(), before.text());
+        assertEquals(ExitCodes.NORMAL, before.exitCode(), before.text());
         assertTrue(before.text().contains("stored with the data: none"), before.text());
 
         Run replaced = run("members", "--replace", config.toString());
-        assertEquals(Main.EXIT_NORMAL, replaced.exitCode(), replaced.text());
+        assertEquals(ExitCodes.NORMAL, replaced.exitCode(), replaced.text());
         Run again = run("members", "--replace", config.toString());
-        assertEquals(Main.EXIT_FINDINGS, again.exitCode(), again.text());
+        assertEquals(ExitCodes.FINDINGS, again.exitCode(), again.text());
         assertTrue(again.text().contains("force-quorum"), again.text());
         Run after = run("members", config.toString());
-        assertEquals(Main.EXIT_NORMAL, after.exitCode(), after.text());
+        assertEquals(ExitCodes.NORMAL, after.exitCode(), after.text());
         // The epoch of the data is 0: the members count from the beginning of the next one.
         assertTrue(after.text().contains("    version=100000000"), after.text());
 
         Files.writeString(config, Files.readString(config).replace("new3", "other"));
         Run different = run("members", config.toString());
-        assertEquals(Main.EXIT_FINDINGS, different.exitCode(), different.text());
+        assertEquals(ExitCodes.FINDINGS, different.exitCode(), different.text());
         assertTrue(different.text().contains("--replace"), different.text());
 
         Files.writeString(config, Files.readString(config).replace("other:2888:3888", "other"));
         assertEquals(
-                Main.EXIT_INVALID,
+                ExitCodes.INVALID,
                 run("members", "--replace", config.toString()).exitCode(),
                 "a line without ports");
         assertEquals(
-                Main.EXIT_INVALID,
+                ExitCodes.INVALID,
                 run("members", "--replace", source).exitCode(),
                 "a place without members has none to give");
     }
@@ -257,7 +257,7 @@ final class ToolsTest {
 
     @Test
     void aToolAndAServerNeverShareData() {
-        Main tools = new Main(Map.of());
+        ToolContext tools = TestTools.context();
         try (DataLocation.Opened inUse = DataLocation.parse(source, tools).open(tools)) {
             assertFalse(inUse.isEmpty());
             Run refused = run("summary", source);
@@ -340,7 +340,7 @@ final class ToolsTest {
     /** The nightly job beside a new server, which has the storage open and no file of a log yet. */
     @Test
     void purgeWithNothingToDeleteSucceeds() {
-        Main tools = new Main(Map.of());
+        ToolContext tools = TestTools.context();
         for (String storage : List.of("mapdb", "files")) {
             try (DataLocation.Opened inUse = DataLocation.parse(place(storage, "fresh-" + storage), tools)
                     .openEmpty(tools)) {

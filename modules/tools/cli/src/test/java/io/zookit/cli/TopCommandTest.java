@@ -44,11 +44,11 @@ class TopCommandTest {
             new Thread(admin).start();
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            CommandLine line = Main.commandLine(Map.of());
+            CommandLine line = TestTools.commandLine(Map.of());
             line.setOut(new PrintWriter(out));
             line.setErr(new PrintWriter(err));
             String server = "127.0.0.1:" + port.getLocalPort();
-            assertEquals(Main.EXIT_NO_DATA_ACCESS, line.execute("top", "--json", server));
+            assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", "--json", server));
             assertEquals(answer, out.toString().strip());
             assertEquals(server + ": not serving", err.toString().strip());
             assertTrue(admin.get());
@@ -84,9 +84,9 @@ class TopCommandTest {
 
     private static String refusal(String server) {
         StringWriter text = new StringWriter();
-        CommandLine line = Main.commandLine(Map.of());
+        CommandLine line = TestTools.commandLine(Map.of());
         line.setErr(new PrintWriter(text));
-        assertEquals(Main.EXIT_NO_DATA_ACCESS, line.execute("top", server), text.toString());
+        assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", server), text.toString());
         return text.toString();
     }
 
