@@ -174,7 +174,7 @@
             <!-- For check-config. -->
             <resource>
                 <directory>../../../docs/reference</directory>
-                <targetPath>io/zookit/cli</targetPath>
+                <targetPath>io/zookit/cli/config</targetPath>
                 <includes>
                     <include>upgrade-steps.md</include>
                 </includes>

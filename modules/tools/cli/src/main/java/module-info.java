@@ -19,4 +19,20 @@ module io.zookit.cli {
     // picocli sets the fields of the commands.
     opens io.zookit.cli to
             info.picocli;
+    opens io.zookit.cli.backup to
+            info.picocli;
+    opens io.zookit.cli.common to
+            info.picocli;
+    opens io.zookit.cli.config to
+            info.picocli;
+    opens io.zookit.cli.data to
+            info.picocli;
+    opens io.zookit.cli.ensemble to
+            info.picocli;
+    opens io.zookit.cli.files to
+            info.picocli;
+    opens io.zookit.cli.history to
+            info.picocli;
+    opens io.zookit.cli.monitor to
+            info.picocli;
 }

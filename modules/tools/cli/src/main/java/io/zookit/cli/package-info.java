@@ -1,8 +1,4 @@
-/**
- * Tools for stored data and configurations: {@link io.zookit.cli.Main} and one class per command. Data is opened
- * through the kernel and the storage SPI with the same lock as in a server, so a tool and a server never have it open
- * at the same time.
- */
+/** The entry point of {@code zkTool.sh} and its table of commands. Each group of commands has a subpackage. */
 @NullMarked
 package io.zookit.cli;
 

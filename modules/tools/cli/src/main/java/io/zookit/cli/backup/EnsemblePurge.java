@@ -1,0 +1,90 @@
+package io.zookit.cli.backup;
+
+import io.zookit.cli.common.Console;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.status.Fields;
+import io.zookit.status.QueryException;
+import io.zookit.wire.MemberQuery;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Has running servers purge their own files, one after another. Its methods return the exit code. */
+final class EnsemblePurge {
+    /** Stands for the {@code LocalServer} in a list of members. */
+    static final long LOCAL = MemberQuery.CONNECTED_SERVER;
+
+    /** Runs a job on a member, and returns its output. */
+    interface Jobs {
+        byte[] run(long member, MemberQuery query) throws InterruptedException;
+    }
+
+    private interface Purge {
+        Fields run(long member) throws InterruptedException;
+    }
+
+    private final Jobs jobs;
+    private final PrintWriter out;
+    private final boolean quiet;
+    private int exitCode = ExitCodes.NORMAL;
+
+    EnsemblePurge(Jobs jobs, PrintWriter out, boolean quiet) {
+        this.jobs = jobs;
+        this.out = out;
+        this.quiet = quiet;
+    }
+
+    /** Keeps a number of snapshots, and the log that they need. */
+    int retain(List<Long> members, int snapshots) throws InterruptedException {
+        return forEach(members, member -> run(member, new MemberQuery(MemberQuery.Kind.PURGE, snapshots)));
+    }
+
+    /**
+     * Takes a snapshot, and deletes everything before it.
+     *
+     * @param rollLog makes the servers begin a new log file, or returns why it cannot
+     */
+    int reclaim(List<Long> members, Supplier<Optional<String>> rollLog) throws InterruptedException {
+        MemberQuery query = new MemberQuery(MemberQuery.Kind.RECLAIM, 0);
+        return forEach(members, member -> {
+            Fields remaining = run(member, query);
+            if (!remaining.flag("log_precedes_snapshot")) {
+                return remaining;
+            }
+            Optional<String> failure = rollLog.get();
+            if (failure.isPresent()) {
+                incomplete((member == LOCAL ? "The server" : "Server " + member)
+                        + " keeps its current log file, because only writes make it begin a new one. " + failure.get());
+                return remaining;
+            }
+            // The old log file ends after the first snapshot, so only a second one covers all of it.
+            return run(member, query);
+        });
+    }
+
+    private int forEach(List<Long> members, Purge purge) throws InterruptedException {
+        for (long member : members.stream().sorted().toList()) {
+            try {
+                Fields remaining = purge.run(member);
+                if (!quiet) {
+                    out.println((member == LOCAL ? "" : "server " + member + " ") + "left: snapshots "
+                            + remaining.list("snapshots") + ", log from " + remaining.text("log_from"));
+                }
+            } catch (QueryException failed) {
+                incomplete("Server " + member + " has not completed the purge: " + Console.reason(failed) + ".");
+            }
+            out.flush();
+        }
+        return exitCode;
+    }
+
+    private Fields run(long member, MemberQuery query) throws InterruptedException {
+        return Fields.parse(jobs.run(member, query));
+    }
+
+    private void incomplete(String message) {
+        out.println(message);
+        exitCode = ExitCodes.FINDINGS;
+    }
+}

@@ -1,0 +1,271 @@
+package io.zookit.cli.backup;
+
+import io.zookit.backup.Connection;
+import io.zookit.cli.common.Console;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.LocalAddress;
+import io.zookit.cli.common.LocalServer;
+import io.zookit.cli.common.QuerySession;
+import io.zookit.cli.common.ServerOptions;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
+import io.zookit.storage.StoredData;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.DateFormat;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Deletes old snapshots and the log before the oldest retained one. Only snapshots that were read and found valid count
+ * toward the number to retain. Like Apache ZooKeeper's PurgeTxnLog, whose output it matches, it can run while the
+ * server is running. Without a data location, it has the members of an ensemble do the work ({@link EnsemblePurge}).
+ */
+@Command(
+        name = "purge",
+        description =
+                "Delete all but the newest valid snapshots, and the transaction logs that only the deleted ones need."
+                        + " Works on all members with --server, or on local files.",
+        mixinStandardHelpOptions = true)
+public final class PurgeCommand extends ToolCommand {
+    private static final int RETAINED_MIN = 3;
+    private static final String NO_SNAPSHOT = "No snapshot was taken, so the log after the newest snapshot remains: ";
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PLACE",
+            description = "The local files, whose server may be running: " + DataLocation.HELP)
+    private @Nullable String place;
+
+    @Option(
+            names = "-n",
+            paramLabel = "COUNT",
+            defaultValue = "3",
+            description = "The number of snapshots to keep, at least 3.")
+    private int count = RETAINED_MIN;
+
+    @Option(names = "--quiet", description = "Print only which files were removed.")
+    private boolean quiet;
+
+    @Option(
+            names = "--reclaim",
+            description = "Free all possible space: have the running server take a snapshot, and delete everything"
+                    + " before it, including the history. Cannot be combined with -n.")
+    private boolean reclaim;
+
+    @Option(
+            names = "--server",
+            paramLabel = "HOST:PORT",
+            description = {
+                "Without PLACE: a member of the ensemble to purge, which requires the superuser.",
+                "With PLACE: where --reclaim connects if only a write begins a new log file (default: the"
+                        + " client port in the zoo.cfg)."
+            })
+    private @Nullable String server;
+
+    @Option(names = "--member", paramLabel = "ID", description = "Without PLACE: purge only this member.")
+    private @Nullable Long member;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Without PLACE: confirm --reclaim for all members.")
+    private boolean yes;
+
+    @Mixin
+    private ServerOptions credentials = new ServerOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        checkOptions();
+        try {
+            return place == null ? purgeEnsemble() : purgeFiles(DataLocation.parse(place, context()));
+        } finally {
+            out().flush();
+        }
+    }
+
+    private int purgeEnsemble() throws InterruptedException {
+        if (server == null) {
+            throw invalid("Specify PLACE or --server");
+        }
+        Connection connection = credentials.connection(server, context().properties(), commandLine());
+        try (QuerySession session =
+                QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
+            EnsemblePurge purge =
+                    new EnsemblePurge((id, query) -> session.jobs().run(id, query, Long.MAX_VALUE), out(), quiet);
+            List<Long> members = session.members(member);
+            if (reclaim && members.size() > 1 && !yes) {
+                throw new ToolException(
+                        "This would delete the history of all " + members.size()
+                                + " members, which undelete and recover need. Add --yes, or choose one with --member.",
+                        ExitCodes.INVALID);
+            }
+            return reclaim
+                    ? purge.reclaim(members, () -> LogRollover.complete(connection))
+                    : purge.retain(members, count);
+        }
+    }
+
+    private int purgeFiles(DataLocation data) throws InterruptedException {
+        Optional<LocalServer> running = LocalServer.of(data);
+        Integer done = purgeWithoutOpening(data, context(), out());
+        if (done != null) {
+            return done;
+        }
+        if (running.isPresent()) {
+            EnsemblePurge purge = new EnsemblePurge((id, query) -> running.get().run(query), out(), quiet);
+            List<Long> local = List.of(EnsemblePurge.LOCAL);
+            return reclaim ? purge.reclaim(local, () -> rollLog(data, context())) : purge.retain(local, count);
+        }
+        try (DataLocation.Opened opened = data.open(context())) {
+            Console.printRepairs(opened, out());
+            return purgeOpened(opened.storage(), out());
+        }
+    }
+
+    private void checkOptions() {
+        if (reclaim && commandLine().getParseResult().hasMatchedOption("-n")) {
+            throw invalid("--reclaim cannot be combined with -n");
+        }
+        if (place != null && member != null) {
+            throw invalid("--member cannot be combined with PLACE");
+        }
+        if (count < RETAINED_MIN) {
+            throw new ToolException("-n " + count + ": at least " + RETAINED_MIN + " snapshots must be kept");
+        }
+    }
+
+    /** Purges without opening the storage, which a running server has locked. Returns {@code null} if the storage has to be opened. */
+    private @Nullable Integer purgeWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
+        Map<Path, Long> before = new LinkedHashMap<>();
+        data.files().forEach(file -> before.put(file, file.toFile().lastModified()));
+        if (before.isEmpty() && !data.hasFolder()) {
+            return null;
+        }
+        Optional<String> incomplete = Optional.empty();
+        try (Storage storage = data.load(context)) {
+            if (!storage.purgeBeside(retained())) {
+                return null;
+            }
+            if (reclaim) {
+                // The first purge has made room for the snapshot.
+                incomplete = reclaim(data, storage, context);
+            }
+            Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
+            if (archive.isPresent()) {
+                // The file names of this storage do not show what is left.
+                printLeft(
+                        archive.get().snapshots().zxids(),
+                        archive.get().segments().stream()
+                                .limit(1)
+                                .map(StorageArchive.Segment::firstZxid)
+                                .toList(),
+                        out);
+                return exitCode(incomplete, out);
+            }
+        }
+        List<Path> after = data.files();
+        DateFormat time = DateFormat.getDateTimeInstance();
+        before.keySet().removeAll(Set.copyOf(after));
+        before.forEach((file, changed) -> out.println("Removing file: " + time.format(changed) + "\t" + file));
+        printLeft(zxids(after, "snapshot."), zxids(after, "log."), out);
+        return exitCode(incomplete, out);
+    }
+
+    /** Returns a message if the log could not be deleted. */
+    private Optional<String> reclaim(DataLocation data, Storage storage, ToolContext context) {
+        Optional<Path> current = LogRollover.currentFile(data);
+        Optional<String> failure = snapshotAndPurge(data, storage);
+        if (failure.isPresent() || current.filter(Files::exists).isEmpty()) {
+            return failure;
+        }
+        String cause = rollLog(data, context).orElse("The writes did not reach this server.");
+        // The old log file ends after the first snapshot, so only a second one covers all of it.
+        return snapshotAndPurge(data, storage).or(() -> current.filter(Files::exists)
+                .map(file -> "The log file " + file + " (" + file.toFile().length()
+                        + " bytes) remains, because only writes make the server begin a new one. " + cause
+                        + " Repeat the command with --server HOST:PORT."));
+    }
+
+    /** Makes the server begin a new log file, or returns why that is not possible. */
+    private Optional<String> rollLog(DataLocation data, ToolContext context) {
+        return connection(data, context)
+                .map(LogRollover::complete)
+                .orElse(Optional.of("No plaintext client port is known."));
+    }
+
+    private Optional<String> snapshotAndPurge(DataLocation data, Storage storage) {
+        Optional<String> failure = SnapshotRequest.send(data.config().dataDir());
+        storage.purgeBeside(retained());
+        return failure.map(reason -> NO_SNAPSHOT + reason);
+    }
+
+    private Optional<Connection> connection(DataLocation data, ToolContext context) {
+        Optional<String> plaintext = LocalAddress.plaintext(data.config());
+        return Optional.ofNullable(server)
+                .or(() -> plaintext)
+                .or(() -> LocalAddress.secure(data.config(), credentials.properties(context.properties())))
+                .map(address -> credentials.connection(address, context.properties(), commandLine()))
+                // The user's TLS settings do not apply to the plaintext port.
+                .map(given -> server != null || plaintext.isEmpty() ? given : given.plaintext());
+    }
+
+    private int retained() {
+        return reclaim ? 1 : count;
+    }
+
+    private static int exitCode(Optional<String> incomplete, PrintWriter out) {
+        incomplete.ifPresent(out::println);
+        return incomplete.isPresent() ? ExitCodes.FINDINGS : ExitCodes.NORMAL;
+    }
+
+    /** Returns the zxids in the file names, newest first. */
+    private static List<Long> zxids(List<Path> files, String prefix) {
+        return files.stream()
+                .filter(file -> file.getFileName().toString().startsWith(prefix))
+                .map(StoredData::zxidOf)
+                .distinct()
+                .sorted((one, other) -> Long.compare(other, one))
+                .toList();
+    }
+
+    private int purgeOpened(Storage storage, PrintWriter out) {
+        int before = storage.snapshots().zxids().size();
+        long oldest = storage.snapshots().retain(retained());
+        // Delete log files only if a snapshot was deleted, which shows that enough valid snapshots remain. Without
+        // enough valid snapshots, startup may need the whole log.
+        if (storage.snapshots().zxids().size() < before) {
+            storage.log().purgeBefore(oldest + 1);
+        }
+        printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()), out);
+        return exitCode(
+                reclaim
+                        ? Optional.of(NO_SNAPSHOT + "the server is not running. Start it and repeat the command")
+                        : Optional.empty(),
+                out);
+    }
+
+    private void printLeft(List<Long> snapshots, List<Long> log, PrintWriter out) {
+        if (!quiet) {
+            out.println("left: snapshots " + snapshots.stream().map(Zxid::text).toList() + ", log from "
+                    + (log.isEmpty() ? "nowhere" : Zxid.text(log.get(log.size() - 1))));
+        }
+    }
+}

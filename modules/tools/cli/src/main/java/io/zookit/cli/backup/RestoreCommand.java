@@ -1,0 +1,106 @@
+package io.zookit.cli.backup;
+
+import io.zookit.backup.Restore;
+import io.zookit.backup.RestoreOptions;
+import io.zookit.backup.RestoreSummary;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ServerOptions;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Restores a backup to a running ensemble. */
+@Command(
+        name = "restore",
+        description =
+                "Write the znodes of a backup to a running ensemble. Nothing that exists is changed without --overwrite.",
+        mixinStandardHelpOptions = true)
+public final class RestoreCommand extends ToolCommand {
+    @Mixin
+    private ServerOptions server = new ServerOptions();
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for standard input.")
+    private Path file = Path.of("");
+
+    @Parameters(index = "1", paramLabel = "SERVERS", description = BackupText.SERVERS)
+    private String servers = "";
+
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description = "Restore the top of the backup to this path instead of its original one.")
+    private @Nullable String path;
+
+    @Option(names = "--only", paramLabel = "PATH", description = "Restore only this subtree of the backup.")
+    private @Nullable String only;
+
+    @Option(names = "--no-acl", description = "Omit ACLs: new znodes are open to everyone.")
+    private boolean withoutAcls;
+
+    @Option(
+            names = "--overwrite",
+            description = "Replace the data and ACLs of existing znodes. Znodes that are not in the backup are kept.")
+    private boolean overwriting;
+
+    @Option(
+            names = "--numbers",
+            paramLabel = "COUNT",
+            defaultValue = "1000000",
+            description =
+                    "On servers that cannot set sequence counters, create and delete at most this many children to"
+                            + " raise them (default: ${DEFAULT-VALUE}).")
+    private long numbers;
+
+    @Option(
+            names = "--epoch-margin",
+            paramLabel = "COUNT",
+            description = "Continue this many epochs above the backup, so that fencing tokens keep increasing; 0 leaves"
+                    + " the epoch unchanged (default: " + RestoreOptions.EPOCH_MARGIN
+                    + ", unless the ensemble holds data and is ahead of the backup).")
+    private @Nullable Integer epochMargin;
+
+    @Option(
+            names = "--version-margin",
+            paramLabel = "COUNT",
+            description =
+                    "Add this to the data version of each znode that was ever modified (default: ${DEFAULT-VALUE}).")
+    private int versionMargin = RestoreOptions.VERSION_MARGIN;
+
+    @Override
+    public Integer call() {
+        ToolContext context = context();
+        CommandLine line = commandLine();
+        PrintWriter out = line.getOut();
+        TerminalProgress progress = new TerminalProgress(line.getErr(), context.properties(), "znodes written");
+        RestoreOptions options;
+        try {
+            options = new RestoreOptions(path, only, !withoutAcls, overwriting, numbers, epochMargin, versionMargin);
+        } catch (IllegalArgumentException invalid) {
+            throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
+        }
+        Restore restore = new Restore(server.connection(servers, context.properties(), line), progress);
+        RestoreSummary summary;
+        try (BackupFile source = BackupFile.toRead(file, context)) {
+            summary = restore.run(source.path(), options);
+        } catch (IOException unreadable) {
+            throw new ToolException(file + " cannot be read: " + unreadable);
+        }
+        progress.end();
+        out.println("backup: " + BackupText.of(summary.backup()));
+        out.println("restored: " + summary.created() + " znodes created, " + summary.overwritten() + " overwritten");
+        summary.notes().forEach(note -> out.println("note: " + note));
+        out.flush();
+        summary.warnings().forEach(warning -> line.getErr().println("warning: " + warning));
+        line.getErr().flush();
+        return summary.notes().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+    }
+}

@@ -1,0 +1,174 @@
+package io.zookit.cli.common;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tracks the files created in a set of directories after a point in time, so that they can be deleted again or assigned
+ * to the correct owner.
+ */
+public final class CreatedFiles {
+    /** The scan depth below a data directory, which covers the files of an encoded storage with subdirectories. */
+    private static final int DEPTH = 4;
+
+    private final List<Root> roots;
+    /** The paths that existed at the start, with their owners; empty if the file system has no owners. */
+    private final Map<Path, Optional<FileOwner>> before;
+
+    private CreatedFiles(List<Root> roots, Map<Path, Optional<FileOwner>> before) {
+        this.roots = roots;
+        this.before = before;
+    }
+
+    /**
+     * A directory to scan.
+     *
+     * @param path the data directory, or its topmost missing ancestor if its parent does not exist
+     * @param depth the depth of storage files below that path
+     */
+    private record Root(Path path, int depth) {
+        static Root of(Path directory) {
+            Path path = directory.toAbsolutePath().normalize();
+            int depth = DEPTH;
+            for (Path above = path.getParent(); above != null && !Files.exists(above); above = above.getParent()) {
+                path = above;
+                depth++;
+            }
+            return new Root(path, depth);
+        }
+
+        List<Path> all() {
+            return CreatedFiles.all(path, depth);
+        }
+    }
+
+    /** Starts to track new files in these directories, and any of their ancestors that do not exist yet. */
+    public static CreatedFiles since(List<Path> directories) {
+        List<Root> roots = directories.stream().map(Root::of).toList();
+        Map<Path, Optional<FileOwner>> before = new HashMap<>();
+        roots.forEach(root -> root.all().forEach(path -> before.put(path, FileOwner.of(path))));
+        return new CreatedFiles(roots, before);
+    }
+
+    /**
+     * Assigns each new file to the owner of its directory, and each replaced file to its previous owner.
+     *
+     * @return the paths whose owner could not be changed, because only root may do that
+     */
+    public List<Path> giveToOwners() {
+        Set<Path> elsewhere = new HashSet<>();
+        List<Path> left = new ArrayList<>();
+        for (Root root : roots) {
+            // A directory is listed before its contents.
+            for (Path path : root.all()) {
+                Path directory = path.resolveSibling("");
+                Optional<FileOwner> owner = before.get(path);
+                if (elsewhere.contains(directory) || (owner == null && Files.isSymbolicLink(path))) {
+                    // The tool may run as root, so it must not follow a symbolic link that appeared while it ran.
+                    elsewhere.add(path);
+                } else if (!(owner == null ? FileOwner.ofDirectory(directory) : owner)
+                        .map(each -> each.take(path))
+                        .orElse(true)) {
+                    left.add(path);
+                }
+            }
+        }
+        return left;
+    }
+
+    /** Deletes the new files. The caller must hold the storage's lock, so that no other process writes there. */
+    void remove() {
+        remove(now());
+    }
+
+    /**
+     * Cleans up after a failed attempt to open a storage: deletes new directories that contain only empty files. Files
+     * created by a running server that holds the lock are left alone.
+     */
+    void removeEmpty() {
+        for (Path folder : now()) {
+            if (Files.isDirectory(folder)) {
+                List<Path> files = all(folder, 1);
+                files.remove(folder);
+                if (files.stream()
+                        .allMatch(file ->
+                                !Files.isDirectory(file) && file.toFile().length() == 0)) {
+                    remove(files);
+                    remove(List.of(folder));
+                }
+            }
+        }
+    }
+
+    /** Returns the new paths, with each directory after its contents. */
+    private List<Path> now() {
+        List<Path> now = new ArrayList<>();
+        for (Root root : roots) {
+            for (Path each : root.all()) {
+                if (!before.containsKey(each) && !now.contains(each)) {
+                    now.add(each);
+                }
+            }
+        }
+        Collections.sort(now, Collections.reverseOrder());
+        return now;
+    }
+
+    private static void remove(List<Path> paths) {
+        for (Path path : paths) {
+            try {
+                Files.deleteIfExists(path);
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot remove the incomplete output " + path + "", e);
+            }
+        }
+    }
+
+    private static List<Path> all(Path root, int depth) {
+        List<Path> found = new ArrayList<>();
+        if (!Files.exists(root)) {
+            return found;
+        }
+        try {
+            Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), depth, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                    found.add(directory);
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    found.add(file);
+                    return FileVisitResult.CONTINUE;
+                }
+
+                /**
+                 * Tolerates unreadable paths, such as a volume's {@code lost+found}; a storage creates nothing there.
+                 */
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException notOurs) {
+                    found.add(file);
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list " + root, e);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,279 @@
+package io.zookit.cli.common;
+
+import io.zookit.backup.Connection;
+import io.zookit.client.Change;
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
+import io.zookit.kernel.NamedThreads;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.ZnodePath;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MembershipLookup;
+import io.zookit.status.ProbeException;
+import io.zookit.status.QueryException;
+import io.zookit.status.SocketNetwork;
+import io.zookit.status.StatusCollector;
+import io.zookit.status.StatusQuery;
+import io.zookit.status.WriteCheck;
+import io.zookit.wire.Endpoint;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a command to a running ensemble: collects its status, and opens administrative sessions. Not thread-safe. */
+public final class EnsembleAccess {
+    public static final String DEFAULT_SERVERS = "localhost:2181";
+    public static final String SERVERS_HELP =
+            "The client address of one or more members, as HOST:PORT,HOST:PORT. The other members are discovered. Default: "
+                    + DEFAULT_SERVERS + ".";
+    static final String SUPERUSER_ADVICE = "Authenticate as the superuser with --auth digest:super:PASSWORD or "
+            + ServerOptions.ENVIRONMENT + ". If zoo.cfg defines no superuser, see \"Credentials\" in docs/runbook.md.";
+
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DETAILS_LIFETIME = Duration.ofSeconds(5);
+    private static final long POLL_MILLIS = 100;
+    private static final int SERVER_SHIFT = 56;
+
+    private final Connection connection;
+    private final List<Endpoint> servers;
+    private final int probeMillis;
+    private final Duration lookupLifetime;
+    private final SocketNetwork network;
+    private final StatusCollector collector;
+    private final Map<Endpoint, Lookup> lookups = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Long> writtenNanos = new ConcurrentHashMap<>();
+
+    private record Lookup(long nanos, Optional<MembershipLookup.Identity> result) {}
+
+    /**
+     * Creates an instance without connecting.
+     *
+     * @param probeMillis the time after which a member is reported as unreachable
+     * @param lookupLifetime how long a membership that was read through a session is reused; each session costs two
+     *     transactions
+     * @throws IllegalArgumentException if an address or a TLS property is invalid
+     */
+    public EnsembleAccess(Connection connection, int probeMillis, Duration lookupLifetime) {
+        this.connection = connection;
+        this.servers = Endpoint.parseAll(connection.servers());
+        this.probeMillis = probeMillis;
+        this.lookupLifetime = lookupLifetime;
+        this.network = new SocketNetwork(connection.secureSockets(), probeMillis);
+        this.collector = new StatusCollector(
+                network, this::identify, new NamedThreads("tool", "status"), System::currentTimeMillis);
+    }
+
+    /** Returns the addresses that the user has given. */
+    public List<Endpoint> servers() {
+        return servers;
+    }
+
+    /** Returns the response to {@code srvr}. The line ends make an HTTP port respond at once too. */
+    public String srvr(Endpoint server) throws ProbeException {
+        return network.request(server, "srvr\r\n\r\n");
+    }
+
+    /** Returns whether a Zookit server serves clients at an address. */
+    boolean runsZookit(Endpoint server) {
+        try {
+            return srvr(server).contains("zookit");
+        } catch (ProbeException silent) {
+            return false;
+        }
+    }
+
+    /** Prepends the chroot of the given addresses to a path. */
+    public String withChroot(String path) {
+        return connection.toServer(path);
+    }
+
+    public EnsembleStatus status() throws InterruptedException {
+        return collector.collect(servers);
+    }
+
+    /** Returns the status after a test write through each serving member. */
+    public EnsembleStatus statusAfterWrites() throws InterruptedException {
+        return collector.collect(servers, this::checkWrite);
+    }
+
+    /** Commits a transaction that changes nothing. A success is not tested again for the lifetime of a lookup. */
+    private WriteCheck.Result checkWrite(Endpoint server, @Nullable Long serverId) {
+        Long last = writtenNanos.get(server);
+        if (last != null && System.nanoTime() - last < lookupLifetime.toNanos()) {
+            return WriteCheck.Result.NOT_CHECKED;
+        }
+        CompletableFuture<WriteCheck.Result> result = new CompletableFuture<>();
+        try (Client client = connect(List.of(server), why -> result.complete(WriteCheck.Result.NOT_CHECKED))) {
+            var unused = client.multi(List.of(new Change.Check(ZnodePath.ZOOKEEPER, Client.ANY_VERSION)))
+                    .whenComplete((done, failure) -> result.complete(
+                            failure == null ? WriteCheck.Result.COMPLETED : WriteCheck.Result.NOT_CHECKED));
+            WriteCheck.Result found = result.completeOnTimeout(
+                            WriteCheck.Result.TIMED_OUT, 2L * probeMillis, TimeUnit.MILLISECONDS)
+                    .join();
+            if (serverId != null && client.sessionId() != 0 && !wasOpenedBy(client, serverId)) {
+                // A gateway or a load balancer has chosen another member.
+                return WriteCheck.Result.NOT_CHECKED;
+            }
+            if (found == WriteCheck.Result.COMPLETED) {
+                writtenNanos.put(server, System.nanoTime());
+            }
+            return found;
+        }
+    }
+
+    /** Returns whether a member has created a client's session. A session id contains the low byte of the server id. */
+    public static boolean wasOpenedBy(Client client, long serverId) {
+        return client.sessionId() >>> SERVER_SHIFT == (serverId & 0xff);
+    }
+
+    /** Returns the status, including a server that is not a member yet. */
+    public EnsembleStatus statusWith(Endpoint other) throws InterruptedException {
+        return collector.collect(serversWith(other));
+    }
+
+    private List<Endpoint> serversWith(Endpoint other) {
+        return Stream.concat(servers.stream(), Stream.of(other)).distinct().toList();
+    }
+
+    /**
+     * Collects the status repeatedly until it meets a condition or the timeout elapses, and returns the last status.
+     */
+    public EnsembleStatus await(Duration timeout, Predicate<EnsembleStatus> condition) throws InterruptedException {
+        return await(servers, timeout, condition);
+    }
+
+    /** Like {@link #await}, including a server that is not a member yet. */
+    public EnsembleStatus awaitWith(Endpoint other, Duration timeout, Predicate<EnsembleStatus> condition)
+            throws InterruptedException {
+        return await(serversWith(other), timeout, condition);
+    }
+
+    private EnsembleStatus await(List<Endpoint> queried, Duration timeout, Predicate<EnsembleStatus> condition)
+            throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            EnsembleStatus status = collector.collect(queried);
+            if (condition.test(status) || System.nanoTime() - deadlineNanos >= 0) {
+                return status;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** Starts to open an administrative session with one of the servers, with the user's credentials. */
+    public Client connect(List<Endpoint> candidates) {
+        return connect(candidates, why -> {});
+    }
+
+    private Client connect(List<Endpoint> candidates, Consumer<String> rejected) {
+
+        String connectString = candidates.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        return connection.open(ClientOptions.of(connectString)
+                .withSessionTimeout(SESSION_TIMEOUT)
+                .withTroubleListener(rejected));
+    }
+
+    private Optional<MembershipLookup.Identity> identify(Endpoint server) {
+        Lookup known = lookups.get(server);
+        if (known == null || System.nanoTime() - known.nanos() >= lifetimeNanos(known)) {
+            known = new Lookup(System.nanoTime(), readMembership(server));
+            lookups.put(server, known);
+        }
+        return known.result();
+    }
+
+    private long lifetimeNanos(Lookup lookup) {
+        boolean hasDetails =
+                lookup.result().map(MembershipLookup.Identity::details).isPresent();
+        return Math.min(lookupLifetime.toNanos(), hasDetails ? DETAILS_LIFETIME.toNanos() : Long.MAX_VALUE);
+    }
+
+    /** Returns the figures that a server shows only to operators, or {@code null} if the user is none or the server has no queries. */
+    private @Nullable MemberStatus details(Endpoint server, Client client) throws InterruptedException {
+        try {
+            return runsZookit(server)
+                    ? StatusQuery.complete(new QuerySession(client)).orElse(null)
+                    : null;
+        } catch (ToolException | QueryException refused) {
+            return null;
+        }
+    }
+
+    private Optional<MembershipLookup.Identity> readMembership(Endpoint server) {
+        try (Client client = connect(List.of(server))) {
+            byte[] config = client.get(ZnodePath.CONFIG, null)
+                    .get(2L * probeMillis, TimeUnit.MILLISECONDS)
+                    .bytes();
+            return Optional.of(new MembershipLookup.Identity(
+                    (int) (client.sessionId() >>> SERVER_SHIFT),
+                    config == null ? "" : new String(config, StandardCharsets.UTF_8),
+                    details(server, client)));
+        } catch (ExecutionException | TimeoutException unreadable) {
+            // No error is needed here, because the status output reports the membership as unknown.
+            return Optional.empty();
+        } catch (InterruptedException abandoned) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Waits for the response to an administrative request.
+     *
+     * @return true if it has succeeded, false if the connection was lost and the outcome is unknown
+     * @throws ToolException if it was rejected or not sent
+     */
+    public static boolean confirmed(CompletableFuture<?> request) {
+        try {
+            Client.await(request);
+            return true;
+        } catch (ClientException failure) {
+            if (failure.mayHaveHappened()) {
+                return false;
+            }
+            throw refusal(explain(failure.code()).orElse(String.valueOf(failure.getMessage())));
+        } catch (IllegalStateException failure) {
+            throw failure.getCause() instanceof ToolException refused ? refused : failure;
+        }
+    }
+
+    public static Optional<String> explain(ErrorCode code) {
+        return Optional.ofNullable(
+                switch (code) {
+                    case NO_AUTH ->
+                        "Permission denied: this command requires write permission on " + ZnodePath.CONFIG
+                                + ", like reconfig. " + SUPERUSER_ADVICE;
+                    case AUTH_FAILED -> "Authentication failed: the server rejected the credentials.";
+                    case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
+                        "The server requires authentication. Provide credentials for a scheme in its enforce.auth.schemes.";
+                    case RECONFIG_DISABLED -> "Reconfiguration is disabled. Set reconfigEnabled=true on all members.";
+                    case RECONFIG_IN_PROGRESS, BAD_VERSION ->
+                        "Another membership change is in progress or has just completed. Check the status and retry.";
+                    case NEW_CONFIG_NO_QUORUM ->
+                        "The leader rejected the change: the connected voters would not form a quorum.";
+                    case BAD_ARGUMENTS ->
+                        "The leader rejected the change as invalid, for example because of a duplicate address or too few voters."
+                                + " Its log has the reason.";
+                    default -> null;
+                });
+    }
+
+    /** Returns the exception for an operation that was refused or did not complete. */
+    public static ToolException refusal(String message) {
+        return new ToolException(message, ExitCodes.FINDINGS);
+    }
+}

@@ -1,0 +1,81 @@
+package io.zookit.cli.common;
+
+import io.zookit.status.EnsembleStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+
+/** The base class of the commands that query or change a running ensemble. */
+public abstract class EnsembleCommand extends ToolCommand {
+    public static final String PERMISSION_HELP = "Requires write permission on /zookeeper/config, like reconfig.";
+    public static final int PROBE_MILLIS = 2_000;
+
+    @Mixin
+    private ServerOptions options = new ServerOptions();
+
+    protected final EnsembleAccess access(String servers, int probeMillis, Duration lookupLifetime) {
+        try {
+            return new EnsembleAccess(
+                    options.connection(servers, context().properties(), commandLine()), probeMillis, lookupLifetime);
+        } catch (IllegalArgumentException invalid) {
+            throw invalid(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** Returns the {@link EnsembleAccess} for a command whose arguments are {@code [SERVERS] OPERAND}. */
+    protected final EnsembleAccess access(List<String> arguments) {
+        return access(arguments.size() > 1 ? arguments.get(0) : EnsembleAccess.DEFAULT_SERVERS);
+    }
+
+    protected final EnsembleAccess access(String servers) {
+        return access(servers, PROBE_MILLIS, Duration.ZERO);
+    }
+
+    /** Returns the client properties, including those of the TLS options. */
+    protected final Map<String, String> clientProperties() {
+        return options.properties(context().properties());
+    }
+
+    /** Returns the server id in the last argument. */
+    protected final long serverId(List<String> arguments) {
+        String text = arguments.get(arguments.size() - 1);
+        if (!isServerId(text)) {
+            throw invalid("Invalid server id \"" + text + "\": expected the number N of a server.N line");
+        }
+        return Long.parseLong(text);
+    }
+
+    public static boolean isServerId(String text) {
+        return text.matches("[0-9]{1,18}");
+    }
+
+    protected final Duration timeout(int seconds) {
+        if (seconds < 1) {
+            throw invalid("--timeout must be at least 1");
+        }
+        return Duration.ofSeconds(seconds);
+    }
+
+    /** Returns the leader, and refuses to continue if there is no ensemble with a quorum. */
+    public static EnsembleStatus.Member requireLeader(EnsembleStatus status) {
+        if (status.standalone()) {
+            throw EnsembleAccess.refusal("The server is standalone. This command requires an ensemble.");
+        }
+        return status.leader()
+                .filter(leader -> status.faultTolerance() != null)
+                .orElseThrow(() -> EnsembleAccess.refusal(describe(status) + " Nothing was changed."));
+    }
+
+    /** Returns a member, and refuses to continue if there is none with this id. */
+    public static EnsembleStatus.Member requireMember(EnsembleStatus status, long id) {
+        return status.member(id)
+                .orElseThrow(() -> EnsembleAccess.refusal(
+                        status.config() == null ? describe(status) : "Server " + id + " is not a member."));
+    }
+
+    /** Returns the summary and the problems of a status as one paragraph. */
+    public static String describe(EnsembleStatus status) {
+        return (status.summary() + " " + String.join(" ", status.problems())).strip();
+    }
+}

@@ -1,0 +1,75 @@
+package io.zookit.cli.config;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Determines the number of the Zookit build that a command-line argument refers to. */
+final class BuildNumber implements ITypeConverter<Integer> {
+    /** The commits of the released builds, in order. */
+    private static final List<String> COMMITS = List.of("550ac27", "8e8a143", "9e86e2c", "7470459");
+
+    @Override
+    public Integer convert(String argument) throws IOException {
+        int build = resolve(argument);
+        int current = UpgradeSteps.load().currentBuild();
+        if (build > current) {
+            throw new TypeConversionException("build " + build + " is newer than this build, " + current
+                    + ". To downgrade, see docs/operate/upgrading.md of the newer build");
+        }
+        return build;
+    }
+
+    private static int resolve(String argument) throws IOException {
+        if (argument.matches("[1-9]\\d{0,3}")) {
+            return Integer.parseInt(argument);
+        }
+        Path lib = Path.of(argument, "lib");
+        Optional<Path> server = argument.isEmpty() ? Optional.empty() : jar(lib, "server");
+        if (server.isPresent()) {
+            return installed(lib, server.get());
+        }
+        for (int i = 0; i < COMMITS.size(); i++) {
+            if (argument.toLowerCase(Locale.ROOT).matches(COMMITS.get(i) + "[0-9a-f]*")) {
+                return i + 1;
+            }
+        }
+        throw new TypeConversionException("'" + argument + "' is neither the directory of a Zookit installation nor"
+                + " a build that docs/reference/upgrade-steps.md lists");
+    }
+
+    private static int installed(Path lib, Path serverJar) throws IOException {
+        try (ZipFile jar = new ZipFile(serverJar.toFile())) {
+            ZipEntry revision = jar.getEntry("io/zookit/server/revision.properties");
+            if (revision != null) {
+                Properties properties = new Properties();
+                properties.load(jar.getInputStream(revision));
+                return Integer.parseInt(properties.getProperty("build"));
+            }
+        }
+        if (jar(lib, "status").isPresent()) {
+            return 3;
+        }
+        return jar(lib, "client").isPresent() ? 2 : 1;
+    }
+
+    private static Optional<Path> jar(Path lib, String module) throws IOException {
+        if (!Files.isDirectory(lib)) {
+            return Optional.empty();
+        }
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "zookit-" + module + "*.jar")) {
+            Iterator<Path> found = jars.iterator();
+            return found.hasNext() ? Optional.of(found.next()) : Optional.empty();
+        }
+    }
+}

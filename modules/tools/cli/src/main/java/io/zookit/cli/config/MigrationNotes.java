@@ -1,0 +1,117 @@
+package io.zookit.cli.config;
+
+import io.zookit.cli.common.DataLocation;
+import io.zookit.config.Config;
+import io.zookit.config.Mode;
+import io.zookit.config.Problem;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Names the differences from Apache ZooKeeper that can affect the clients or the jobs of a valid configuration. */
+final class MigrationNotes {
+    private final Config config;
+    private final List<Problem> notes = new ArrayList<>();
+
+    private MigrationNotes(Config config) {
+        this.config = config;
+    }
+
+    static List<Problem> of(Config config) {
+        MigrationNotes found = new MigrationNotes(config);
+        found.administration();
+        found.tls();
+        found.sessions();
+        found.failover();
+        found.limits();
+        found.files();
+        return found.notes;
+    }
+
+    /** Returns the notes unless the server has moved to the default storage, and so has been migrated. */
+    static List<Problem> unlessMigrated(Config config) {
+        return Files.exists(config.dataDir().resolve("mapdb-1")) ? List.of() : of(config);
+    }
+
+    private void administration() {
+        if (config.flag("admin.enableServer") && !has("admin.serverAddress")) {
+            add(
+                    "the admin server listens only on loopback. For remote probes and monitoring, set admin.serverAddress=0.0.0.0");
+        }
+    }
+
+    private void tls() {
+        if (config.secureClientPort().isPresent() || isOn("client.portUnification")) {
+            protocols("ssl.", "clients");
+        }
+        if (isOn("sslQuorum") || isOn("portUnification")) {
+            protocols("ssl.quorum.", "members");
+            if (!has("ssl.quorum.hostnameVerification") || isOn("ssl.quorum.hostnameVerification")) {
+                add(
+                        "each member's certificate must name its host as the server lines do. Run check-config on every member");
+            }
+        }
+    }
+
+    private void protocols(String prefix, String peers) {
+        if (!has(prefix + "enabledProtocols")
+                && config.text(prefix + "protocol").orElse("").equalsIgnoreCase("TLSv1.3")) {
+            add(prefix + "protocol=TLSv1.3 refuses TLS 1.2. Remove the line for " + peers
+                    + " of ZooKeeper 3.8 and earlier");
+        }
+        if (!has(prefix + "ciphersuites")) {
+            add("TLS 1.2 requires ECDHE with AES. For " + peers + " that lack it, set " + prefix + "ciphersuites");
+        }
+    }
+
+    private void sessions() {
+        if (config.mode() == Mode.STANDALONE
+                && Files.isDirectory(config.dataDir().resolve("version-2"))) {
+            add(
+                    "a standalone server derives session passwords from a secret, so the sessions of ZooKeeper expire at the migration");
+        }
+        if (has("java.security.auth.login.config")) {
+            add(
+                    "a SASL client cannot choose another authorization id, and a Kerberos principal keeps its realm if it maps to super or matches no security.auth_to_local rule. Check your sasl ACLs");
+        }
+    }
+
+    private void failover() {
+        if (config.mode() == Mode.QUORUM && !has("consensus.zab.heartbeatTimeout")) {
+            add(
+                    "the followers replace a silent leader long before syncLimit. If garbage collection pauses or round trips can last half a second, set consensus.zab.heartbeatTimeout");
+        }
+    }
+
+    private void limits() {
+        if (!has("limits.dataBytes")) {
+            add(
+                    "data and watches are refused before the heap is full, and writes before the disk is; see docs/reference/limits.md");
+        }
+    }
+
+    private void files() {
+        if (!has("plugin.storage")) {
+            add(
+                    "the data is stored in mapdb-1. To keep using version-2 and the jobs that read it, set plugin.storage=files");
+        } else if (config.text("plugin.storage").orElse("").equals(DataLocation.APACHE_STORAGE)) {
+            add(
+                    "version-2 records where the log ends. A job that restores files must delete value.durablePosition and value.committed there");
+        }
+        if (config.autopurgePurgeIntervalHours() > 0 && !has("history.retentionHours") && !has("history.maxBytes")) {
+            add("purging keeps a history, which takes more disk space. If a disk quota applies, set history.maxBytes");
+        }
+    }
+
+    private boolean has(String key) {
+        return config.entry(key).isPresent();
+    }
+
+    private boolean isOn(String key) {
+        return config.entry(key).map(config::meaning).orElse("").equals("true");
+    }
+
+    private void add(String difference) {
+        notes.add(new Problem(Problem.Severity.NOTE, "unlike in ZooKeeper, " + difference + "."));
+    }
+}

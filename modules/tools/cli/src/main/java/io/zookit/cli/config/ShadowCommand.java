@@ -1,0 +1,181 @@
+package io.zookit.cli.config;
+
+import io.zookit.cli.common.DataCheck;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.TlsOptions;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.config.Config;
+import io.zookit.kernel.Plugins;
+import io.zookit.kernel.Surroundings;
+import io.zookit.server.ServerHeap;
+import io.zookit.server.StartupCheck;
+import io.zookit.server.repair.ShadowRecord;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.tree.HeapLayout;
+import io.zookit.wire.JsonWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands behind {@code zkShadow.sh}. */
+@Command(
+        name = "shadow",
+        description =
+                "Configure a shadow of a running ensemble, or print its report. zkShadow.sh also starts and stops it.",
+        mixinStandardHelpOptions = true,
+        subcommands = {ShadowCommand.Init.class, ShadowCommand.Report.class})
+public final class ShadowCommand {
+    abstract static class InDirectory extends ToolCommand {
+        @Option(
+                names = "--dir",
+                paramLabel = "DIR",
+                description = "The shadow's directory (default: ${DEFAULT-VALUE}).")
+        private Path path = Path.of("shadow");
+
+        final ShadowDirectory directory() {
+            return new ShadowDirectory(path.toAbsolutePath().normalize());
+        }
+    }
+
+    @Command(name = "init", description = "Write the configuration of a shadow.", mixinStandardHelpOptions = true)
+    static final class Init extends InDirectory {
+        @Mixin
+        private TlsOptions tls = new TlsOptions();
+
+        @Parameters(
+                paramLabel = "SOURCE",
+                description = "A member's zoo.cfg, its HOST:CLIENT_PORT, or its HOST:QUORUM_PORT:ELECTION_PORT.")
+        private String source = "";
+
+        @Option(
+                names = "--port",
+                paramLabel = "PORT",
+                description = "The shadow's client port (default: ${DEFAULT-VALUE}).")
+        private int port = 12_181;
+
+        @Option(
+                names = "--admin-port",
+                paramLabel = "PORT",
+                description = "The port of its console (default: ${DEFAULT-VALUE}).")
+        private int adminPort = 18_080;
+
+        @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A further line for its zoo.cfg; repeatable.")
+        private Map<String, String> overrides = new LinkedHashMap<>();
+
+        @Override
+        public Integer call() throws IOException {
+            ShadowSource ensemble =
+                    ShadowSource.read(source, tls.properties(context().properties()));
+            directory().create(ensemble, port, adminPort, overrides);
+            Config config = directory().read(Map.of());
+            out().println("Wrote " + directory().configuration() + ". The members will log this shadow as server "
+                    + config.serverId().orElseThrow() + ".");
+            if (Boolean.parseBoolean(config.text("sslQuorum").orElse(""))
+                    && !Boolean.parseBoolean(ensemble.entries().get("leader.closeSocketAsync"))) {
+                out().println(
+                                "WARNING: with quorum TLS and without leader.closeSocketAsync=true, a ZooKeeper leader cannot"
+                                        + " disconnect a frozen observer, and keeps all writes in its heap until the observer resumes or"
+                                        + " is killed. Never pause this shadow's process, container or virtual machine.");
+            }
+            if (config.flag("admin.enableServer")) {
+                out().println("Console: http://localhost:"
+                        + config.text("admin.serverPort").orElse("") + "/console");
+            }
+            out().flush();
+            return ExitCodes.NORMAL;
+        }
+    }
+
+    @Command(
+            name = "report",
+            description = "Report whether the ensemble can migrate.",
+            footer = "Exit codes: 0 READY, 1 NOT_READY or INCONCLUSIVE, 2 invalid invocation.",
+            mixinStandardHelpOptions = true)
+    static final class Report extends InDirectory {
+        /** The running shadow may purge a file while it is read. */
+        private static final int READS = 3;
+
+        @Option(names = "--json", description = "Print the report as JSON.")
+        private boolean json;
+
+        @Override
+        public Integer call() throws IOException {
+            Config shadow = directory().read(context().properties());
+            ShadowRecord record = ShadowRecord.read(shadow.dataDir());
+            ShadowReport report = new ShadowReport(
+                    record, Surroundings.ofMachine("tool").clock().wallMillis());
+            Config config = directory().readProduction().orElse(shadow);
+            if (config != shadow) {
+                report.addConfiguration(
+                        config,
+                        StartupCheck.ofConfiguration(config, context().pluginSource())
+                                .problems());
+                report.addConfiguration(config, MigrationNotes.of(config));
+            } else {
+                report.addMissing(
+                        "The configuration was not checked. Restart the shadow from a member's zoo.cfg, or run zkTool.sh check-config on that file.");
+            }
+            if (record.sinceMillis() != 0) {
+                addData(report, shadow, config);
+            }
+            if (json) {
+                out().println(JsonWriter.text(report.fields(), JsonWriter.Style.COMPACT));
+            } else {
+                report.print(out());
+            }
+            out().flush();
+            return report.verdict() == ShadowReport.Verdict.READY ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+        }
+
+        private void addData(ShadowReport report, Config shadow, Config config) {
+            ServerHeap heap = ServerHeap.ofThisJvm();
+            for (int read = 1; read <= READS; read++) {
+                try (DataCheck data = new DataCheck(new DataLocation(directory().toString(), shadow), context())) {
+                    Storage storage = data.storage()
+                            .orElseThrow(() -> new CorruptStorageException(
+                                    data.findings().get(0).text()));
+                    report.addData(
+                            new DataProfile(
+                                    StoredState.of(storage),
+                                    storage,
+                                    new HeapLayout(heap.compressedReferences(), heap.regionBytes())),
+                            config,
+                            schemes(config, config == shadow));
+                    return;
+                } catch (StorageException unreadable) {
+                    if (read == READS) {
+                        report.addMissing("The shadow's data cannot be read: " + unreadable.getMessage());
+                    }
+                } catch (OutOfMemoryError tooLarge) {
+                    report.addMissing("The data does not fit into the heap of this tool. Raise ZK_SERVER_HEAP.");
+                    return;
+                }
+            }
+        }
+
+        /** Returns the ACL schemes of a configuration. If it is unknown or invalid, assumes all of ZooKeeper's standard schemes. */
+        private Set<String> schemes(Config config, boolean unknown) {
+            Set<String> schemes = new HashSet<>();
+            var unused = Plugins.check(config, context().pluginSource(), Surroundings.ofMachine("tool"), plugins -> {
+                plugins.authSchemes().forEach(scheme -> schemes.add(scheme.scheme()));
+                return List.of();
+            });
+            if (unknown || schemes.isEmpty()) {
+                schemes.addAll(List.of("world", "ip", "digest", "x509", "sasl"));
+            }
+            return schemes;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.zookit.cli.data;
+
+import io.zookit.cli.common.Console;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Copies data from one storage plugin to another: the state as one snapshot, plus the metadata values. The copy is read
+ * back and compared before success is reported, and any failure leaves the target unchanged. Without a target, changes
+ * the format of the snapshots in place.
+ */
+@Command(
+        name = "convert",
+        description =
+                "Copy data from one storage to another, which must be empty. The source is preserved. If both are in"
+                        + " one data directory, the source is marked so that a server does not start on the outdated data.",
+        mixinStandardHelpOptions = true)
+public final class ConvertCommand extends ToolCommand {
+    @Parameters(index = "0", paramLabel = "FROM", description = "The source: " + DataLocation.HELP)
+    private String from = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "The destination, in the same form.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--set-aside",
+            description = "If TO already contains data, rename its directory first. Nothing is deleted.")
+    private boolean setAside;
+
+    @Option(
+            names = "--snapshot-format",
+            paramLabel = "FORMAT",
+            description = "The snapshot format of a mapdb storage: records or blocks. Without TO, convert the snapshots"
+                    + " of FROM in place and keep its log.")
+    private @Nullable String format;
+
+    @Override
+    public Integer call() throws IOException {
+        ToolContext context = context();
+        PrintWriter out = out();
+        if (format != null && !List.of("records", "blocks").contains(format)) {
+            throw new ToolException("--snapshot-format must be records or blocks, not " + format, ExitCodes.INVALID);
+        }
+        if (to == null && (format == null || setAside)) {
+            throw invalid("Missing required parameter: 'TO'");
+        }
+        DataLocation target = DataLocation.parse(to == null ? from : to, context);
+        if (format != null) {
+            target = SnapshotConversion.withFormat(target, format);
+        }
+        DataLocation origin = DataLocation.parse(from, context);
+        // Only a conversion within one server's directories writes to the source.
+        boolean writesSource = to == null || origin.isBeside(target);
+        try (DataLocation.Opened source = writesSource ? origin.open(context) : origin.readComplete(context)) {
+            Console.printRepairs(source, out);
+            if (to == null && format != null) {
+                return new SnapshotConversion(context, target, format, out).run(source.storage())
+                        ? ExitCodes.NORMAL
+                        : ExitCodes.FINDINGS;
+            }
+            new Conversion(context, origin, target, setAside, out).run(source.storage());
+        }
+        return ExitCodes.NORMAL;
+    }
+}

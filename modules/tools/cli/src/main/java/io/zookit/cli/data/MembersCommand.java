@@ -1,0 +1,129 @@
+package io.zookit.cli.data;
+
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.config.Config;
+import io.zookit.config.Ensemble;
+import io.zookit.integrity.StoredValues;
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.Storage;
+import io.zookit.status.EnsembleConfig;
+import io.zookit.storage.StoredExtent;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Shows the ensemble membership stored with the data, and can replace it with the membership in the configuration file.
+ * After a reconfiguration, the stored membership takes precedence over configuration files. Without this command, a
+ * server started from a copy of the data on another host would try to contact the old members.
+ */
+@Command(
+        name = "stored-membership",
+        aliases = "members",
+        description =
+                "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
+        mixinStandardHelpOptions = true)
+public final class MembersCommand extends DataCommand {
+    /** The key under which a storage plugin holds the membership. */
+    static final String STORED_AS = StoredValues.MEMBERSHIP;
+
+    @Option(
+            names = "--replace",
+            description =
+                    "Replace the stored membership with the configured one. Run this on every host before starting any server.")
+    private boolean replace;
+
+    /** The membership lines of the configuration. */
+    private String configured = "";
+
+    private boolean reconfigEnabled;
+
+    /** Returns the server, group and weight lines of a configuration. */
+    static String configured(Config config) {
+        return config.entries().stream()
+                .filter(entry -> entry.key().matches("(server|group|weight)\\.[0-9]+"))
+                .map(entry -> entry.key() + "=" + entry.value() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static Optional<List<String>> normalized(String members) {
+        return EnsembleConfig.parse(members).map(EnsembleConfig::lines);
+    }
+
+    @Override
+    @Nullable
+    Integer runWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
+        configured = configured(data.config());
+        reconfigEnabled = data.config().reconfigEnabled();
+        if (replace && configured.isEmpty()) {
+            out.println(place()
+                    + " has no server.N lines, and nothing was changed. Specify a zoo.cfg with the new members");
+            return ExitCodes.INVALID;
+        }
+        return null;
+    }
+
+    @Override
+    boolean writes() {
+        return replace;
+    }
+
+    @Override
+    int run(Storage storage, PrintWriter out) {
+        byte[] value = storage.values().get(STORED_AS);
+        String stored = value == null ? "" : new String(value, StandardCharsets.UTF_8);
+        print("stored with the data", stored, out);
+        print("in " + place(), configured, out);
+        if (replace && (stored.isEmpty() ? !reconfigEnabled : normalized(stored).equals(normalized(configured)))) {
+            out.println("nothing was changed: the server already uses the members in " + place()
+                    + ". If a majority of them is lost for good, use force-quorum");
+            return ExitCodes.FINDINGS;
+        }
+        if (replace) {
+            storage.values().put(STORED_AS, withVersion(storage).getBytes(StandardCharsets.UTF_8));
+            out.println("replaced: the data now uses the members in " + place()
+                    + ". Repeat this on each member's host, then start the servers");
+            return ExitCodes.NORMAL;
+        }
+        if (stored.isEmpty() || configured.isEmpty() || addresses(stored).equals(addresses(configured))) {
+            return ExitCodes.NORMAL;
+        }
+        out.println("they differ: with reconfigEnabled=true a server uses the newer membership. If this data was copied"
+                + " to create a new ensemble, --replace stores the members in " + place());
+        return ExitCodes.FINDINGS;
+    }
+
+    /**
+     * Returns the configured membership with a version appended. The version is the first zxid of the epoch that
+     * follows the data's latest epoch. It is therefore higher than the version of every reconfiguration in the data,
+     * and lower than that of every future reconfiguration of the new ensemble.
+     */
+    private String withVersion(Storage storage) {
+        long version = Zxid.of(StoredExtent.of(storage).epoch() + 1, 0);
+        return configured + "version=" + Long.toHexString(version);
+    }
+
+    /** Returns the peer addresses of each member, by server id. */
+    private static Map<Long, List<Ensemble.Address>> addresses(String members) {
+        String lines =
+                members.lines().filter(line -> !line.startsWith("version=")).collect(Collectors.joining("\n"));
+        Config config = Config.parse("members", "multiAddress.enabled=true\n" + lines, Map.of());
+        Map<Long, List<Ensemble.Address>> addresses = new HashMap<>();
+        config.ensemble().members().forEach((id, member) -> addresses.put(id, member.addresses()));
+        return addresses;
+    }
+
+    private static void print(String where, String members, PrintWriter out) {
+        out.println("members " + where + ":" + (members.isEmpty() ? " none" : ""));
+        members.lines().forEach(line -> out.println("    " + line));
+    }
+}

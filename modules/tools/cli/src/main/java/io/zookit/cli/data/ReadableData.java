@@ -1,0 +1,108 @@
+package io.zookit.cli.data;
+
+import io.zookit.cli.common.Console;
+import io.zookit.cli.common.CreatedFiles;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.integrity.InspectedData;
+import io.zookit.integrity.StoredValues;
+import io.zookit.model.Zxid;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.Storage;
+import io.zookit.storage.StoredExtent;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * What can still be read of a stopped server's data, which may be damaged.
+ *
+ * @param state the state up to the first damage
+ * @param keptValues the values that data which is rebuilt from this state starts with
+ * @param lostState the damage that would keep a server from using the data
+ * @param isConsistent whether all needed files are intact, so that only the values can contradict the log
+ */
+record ReadableData(
+        StoredState state,
+        StoredExtent extent,
+        StoredValues values,
+        Map<String, byte[]> keptValues,
+        List<String> lostState,
+        boolean isConsistent) {
+    /** Reads the data under the storage's lock. */
+    static ReadableData read(DataLocation place, ToolContext context, PrintWriter out) {
+        return with(place, context, (storage, inspected) -> {
+            Console.printPendingRepairs(storage, out);
+            Map<String, byte[]> kept = new TreeMap<>();
+            kept.computeIfAbsent(StoredValues.SESSION_SECRET, storage.values()::get);
+            kept.put(StoredValues.SNAPSHOT_FORMAT, inspected.snapshotFormat());
+            List<String> lost = new ArrayList<>();
+            inspected.lostState().forEach(damage -> lost.add(damage.description()));
+            int lostBefore = lost.size();
+            StoredState state =
+                    StoredState.upToDamage(storage, failure -> lost.add(String.valueOf(failure.getMessage())));
+            return new ReadableData(
+                    state,
+                    StoredExtent.of(storage),
+                    inspected.values(),
+                    kept,
+                    lost.stream().distinct().toList(),
+                    inspected.storage().isPresent() && inspected.values().areIntact() && lost.size() == lostBefore);
+        });
+    }
+
+    /** Refuses to continue if a server has used the data since it was read. */
+    void requireUnchanged(DataLocation place, ToolContext context) {
+        if (!with(place, context, (storage, inspected) -> StoredExtent.of(storage))
+                .equals(extent)) {
+            throw EnsembleAccess.refusal("The data has changed, so the server has run meanwhile. Nothing was changed.");
+        }
+    }
+
+    /** Opens the storage for writing, although it may lack what was durable, and stores values. */
+    static void putValues(DataLocation place, ToolContext context, Map<String, String> values) {
+        try (DataLocation.Opened files =
+                new DataLocation.Opened(place.load(context), CreatedFiles.since(place.directories()))) {
+            files.storage().open();
+            values.forEach((name, value) -> files.storage().values().put(name, value.getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    List<String> warnings() {
+        return Stream.concat(state.warnings().stream(), lostState.stream()).toList();
+    }
+
+    /** Returns the latest epoch that the data shows. */
+    long epoch() {
+        return Math.max(
+                Math.max(extent.epoch(), values.highestEpoch()),
+                Zxid.epoch(Math.max(state.zxid(), values.durableZxid())));
+    }
+
+    private static <T> T with(DataLocation place, ToolContext context, BiFunction<Storage, InspectedData, T> reader) {
+        place.requireDirectories();
+        try (DataLocation.Opened files =
+                        new DataLocation.Opened(place.load(context), CreatedFiles.since(place.directories()));
+                InspectedData inspected = new InspectedData(files.storage(), IntegritySettings.of(place.config()))) {
+            Storage readable = inspected
+                    .readable()
+                    .orElseThrow(() -> new CorruptStorageException(
+                            inspected.lostState().get(0).description()));
+            if (inspected.lostState().isEmpty()
+                    && readable.log().lastZxid() == 0
+                    && readable.snapshots().zxids().isEmpty()) {
+                files.undo();
+                throw place.noData();
+            }
+            return reader.apply(readable, inspected);
+        }
+    }
+}

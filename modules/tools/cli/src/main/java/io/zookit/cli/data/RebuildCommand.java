@@ -1,0 +1,146 @@
+package io.zookit.cli.data;
+
+import io.zookit.backup.RestoreOptions;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.Progress;
+import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.model.RestorePaths;
+import io.zookit.model.Zxid;
+import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.Storage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * Base class of the commands that accept the loss of a stopped server's last writes. They replace its data with one snapshot
+ * in a later epoch, so that no zxid, version or sequence number of a lost write is issued again.
+ */
+abstract class RebuildCommand extends ToolCommand {
+    @Option(names = "--dry-run", description = "Only show what may be lost.")
+    private boolean dryRun;
+
+    @Option(names = "--yes", description = "Do not prompt for confirmation.")
+    private boolean yes;
+
+    @Option(
+            names = "--epoch-margin",
+            paramLabel = "COUNT",
+            description = "Add this to the epoch (default: ${DEFAULT-VALUE}).")
+    private int epochMargin = RestoreOptions.EPOCH_MARGIN;
+
+    @Option(
+            names = "--version-margin",
+            paramLabel = "COUNT",
+            description = "Add this to each data version above 0 (default: ${DEFAULT-VALUE}).")
+    private int versionMargin = RestoreOptions.VERSION_MARGIN;
+
+    @Option(
+            names = "--counter-margin",
+            paramLabel = "COUNT",
+            description = "Add this to each sequence counter above 0 (default: ${DEFAULT-VALUE}).")
+    private int counterMargin = RestoreOptions.VERSION_MARGIN;
+
+    final void checkMargins() {
+        if (epochMargin < 1 || versionMargin < 0 || counterMargin < 0) {
+            throw invalid("--epoch-margin must be at least 1, and the other margins must not be negative");
+        }
+    }
+
+    final boolean isDryRun() {
+        return dryRun;
+    }
+
+    /** Returns the epoch of the new data. */
+    final int epochAfter(ReadableData data) {
+        long epoch = data.epoch() + epochMargin;
+        if (epoch > RestorePaths.EPOCH_MAX) {
+            throw invalid("The epoch would exceed " + RestorePaths.EPOCH_MAX + ". Use a lower --epoch-margin");
+        }
+        return (int) epoch;
+    }
+
+    /** Prints what is kept and what is lost. */
+    final void describe(String server, ReadableData data, int epoch) {
+        PrintWriter out = out();
+        StoredState state = data.state();
+        out.println(server + " has " + state.tree().nodeCount() + " znodes, up to zxid "
+                + (data.lostState().isEmpty() ? data.extent().toString() : Zxid.text(state.zxid())) + ".");
+        out.println(
+                "Later writes may be lost, even if they were acknowledged. Its last writes are kept, even if they were not.");
+        out.println(state.sessions().size() + " sessions will expire, and "
+                + state.tree().ephemeralCount() + " ephemeral znodes will be deleted. The epoch will be " + epoch
+                + ".");
+        data.warnings().forEach(warning -> out.println("Warning: " + warning + "."));
+        out.flush();
+    }
+
+    final boolean isConfirmed(String question) throws IOException {
+        if (yes || !context().isOutputTerminal()) {
+            return yes;
+        }
+        out().print(question + " [y/N] ");
+        out().flush();
+        String answer = context().inputReader().readLine();
+        return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Replaces the data with its readable state in a later epoch, without sessions.
+     *
+     * @param values further values to store
+     * @return the exit code
+     */
+    final int rebuild(DataLocation place, ReadableData data, int epoch, Map<String, String> values, long nowMillis) {
+        StatMargins margins = new StatMargins(versionMargin, counterMargin);
+        data.state().closeSessions(Zxid.of(epoch, 1), nowMillis);
+        replace(place, data, Zxid.of(epoch, 1), values, margins, nowMillis);
+        if (margins.tooHigh() > 0) {
+            out().println("Warning: " + margins.tooHigh()
+                    + " versions or counters are too high to add the margin, and may repeat.");
+        }
+        return margins.tooHigh() > 0 ? ExitCodes.FINDINGS : ExitCodes.NORMAL;
+    }
+
+    /** Sets the old data aside, and writes the readable state as one snapshot. A failure restores the old data. */
+    final void replace(
+            DataLocation place,
+            ReadableData data,
+            long zxid,
+            Map<String, String> values,
+            @Nullable StatMargins margins,
+            long nowMillis) {
+        DirectoryRenames old = DirectoryRenames.intoSubdirectory(place, nowMillis);
+        DataLocation.Opened fresh = null;
+        try {
+            fresh = place.openEmpty(context());
+            write(fresh.storage(), data, zxid, values, margins);
+            fresh.close();
+        } catch (RuntimeException | Error failure) {
+            if (fresh != null) {
+                fresh.undo();
+            }
+            old.restore();
+            throw failure;
+        }
+        old.folders().forEach(folder -> out().println("The old data is kept in " + folder + "."));
+    }
+
+    private void write(
+            Storage storage, ReadableData data, long zxid, Map<String, String> values, @Nullable StatMargins margins) {
+        data.keptValues().forEach(storage.values()::put);
+        values.forEach((name, value) -> storage.values().put(name, value.getBytes(StandardCharsets.UTF_8)));
+        Progress progress = new Progress(out(), "znodes written");
+        try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
+            data.state().writeTo(writer, progress, false, margins == null ? null : margins::raise);
+        }
+        progress.end();
+    }
+}

@@ -1,0 +1,112 @@
+package io.zookit.cli.data;
+
+import static io.zookit.cli.common.EnsembleAccess.refusal;
+
+import io.zookit.cli.common.CreatedFiles;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.IntegrityOptions;
+import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.ServerClock;
+import io.zookit.status.EnsembleConfig;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.MemberStatus.Field;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Sets the data of a stopped member aside, but only if the running members have a copy on which a quorum agrees. */
+@Command(
+        name = "resync",
+        description = {
+            "Set a stopped member's data aside, so that it copies the leader's data when it starts.",
+            "Refuses unless a quorum of the other voters is serving and has the same data. Nothing is deleted."
+        },
+        mixinStandardHelpOptions = true)
+public final class ResyncCommand extends EnsembleCommand {
+    @Parameters(index = "0", paramLabel = "CONFIG", description = "The zoo.cfg of the stopped member.")
+    private String file = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "SERVERS",
+            description = "The client addresses of the members, as HOST:PORT,HOST:PORT.")
+    private String servers = "";
+
+    @Override
+    public Integer call() throws InterruptedException {
+        DataLocation data = DataLocation.parse(file, context());
+        data.requireDirectories();
+        if (!data.hasFolder()) {
+            throw data.noData();
+        }
+        IntegrityOptions options = IntegritySettings.of(data.config());
+        if (!options.isMember()) {
+            throw refusal(file + " is not the configuration of an ensemble member. Nothing was changed.");
+        }
+        DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(context()));
+        CreatedFiles created = CreatedFiles.since(data.directories());
+        try (DataRepair repair = new DataRepair(data.load(context()), site, options)) {
+            // This fails while the server is running, and keeps a supervisor from starting it during the checks.
+            repair.open();
+            requireGoodCopy();
+            site.obstacle().ifPresent(obstacle -> {
+                throw refusal("Cannot set the data aside: " + obstacle
+                        + ". Nothing was changed; see \"Corruption\" in the runbook.");
+            });
+            repair.setAside().forEach(folder -> out().println("The old data is kept in " + folder + "."));
+        } finally {
+            created.giveToOwners();
+        }
+        out().println("Start the server. It copies the data from the leader.");
+        return ExitCodes.NORMAL;
+    }
+
+    private void requireGoodCopy() throws InterruptedException {
+        // Digests are compared only at a write, so those from before the last election prove nothing.
+        EnsembleStatus status = access(servers).statusAfterWrites();
+        requireLeader(status);
+        Set<Long> agreeing = new HashSet<>(status.serving());
+        status.members().stream()
+                .filter(member -> member.diverged()
+                        || !"ok".equals(member.report().text(Field.DIGEST))
+                        || !"completed".equals(member.report().text(Field.WRITE)))
+                .forEach(member -> agreeing.remove(member.id()));
+        EnsembleConfig config = status.config();
+        if (config == null || config.faultTolerance(agreeing).isEmpty()) {
+            throw refusal(
+                    "Refusing to set the data aside: no quorum of the other voters has completed a test write with"
+                            + " a digest that matches the leader's, so this may be the last good copy. "
+                            + describe(status)
+                            + missingDigests(status)
+                            + " Nothing was changed. Start the server again.");
+        }
+        status.members().stream()
+                .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
+                .forEach(member -> agreeing.remove(member.id()));
+        if (config.faultTolerance(agreeing).isEmpty()) {
+            out().println(
+                            "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
+                                    + " Keep the old data until you have checked the new copy.");
+        }
+    }
+
+    /** Returns the sentences that explain why serving members report no digest, or an empty string. */
+    private static String missingDigests(EnsembleStatus status) {
+        Set<Long> ids = new TreeSet<>(status.serving());
+        status.members().stream()
+                .filter(member -> member.id() != null && member.report().text(Field.DIGEST) != null)
+                .forEach(member -> ids.remove(member.id()));
+        return ids.isEmpty()
+                ? ""
+                : " The servers " + ids
+                        + " report no digest. That requires digest.enabled. Build 4 and earlier also need memb in"
+                        + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
+                        + " A damaged member with repair.auto=true needs neither.";
+    }
+}

@@ -1,0 +1,154 @@
+package io.zookit.cli.ensemble;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.status.EnsembleConfig;
+import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.ServerLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands that change the membership of a running ensemble. */
+@Command(
+        name = "member",
+        description = {
+            "Add, remove or promote a member of a running ensemble.",
+            "Requires reconfigEnabled=true, and write permission on /zookeeper/config."
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {MemberCommand.Add.class, MemberCommand.Remove.class, MemberCommand.Promote.class},
+        mixinStandardHelpOptions = true)
+public final class MemberCommand {
+    /** The options of every change. */
+    abstract static class Change extends EnsembleCommand {
+        @Option(
+                names = "--force",
+                description =
+                        "Skip the checks for a quorum and for lag. The leader still rejects a membership without a connected quorum.")
+        private boolean force;
+
+        @Option(
+                names = "--timeout",
+                paramLabel = "SECONDS",
+                description = "How long to wait at each step. Default: 300.")
+        private int timeoutSeconds = 300;
+
+        final MembershipEditor editor(List<String> arguments) {
+            return new MembershipEditor(access(arguments), timeout(timeoutSeconds), force, out());
+        }
+    }
+
+    /** The options of a change that can add a voter. */
+    abstract static class VoterChange extends Change {
+        @Option(names = "--group", paramLabel = "N", description = "The voter's group, if the ensemble has groups.")
+        private @Nullable Long group;
+
+        @Option(names = "--weight", paramLabel = "N", description = "The voter's weight in its group. Default: 1.")
+        private @Nullable Long weight;
+
+        /** Returns the function that assigns the voter to its group. */
+        final UnaryOperator<EnsembleConfig> grouping(long id) {
+            if (Objects.requireNonNullElse(group, 0L) < 0 || Objects.requireNonNullElse(weight, 0L) < 0) {
+                throw invalid("--group and --weight must not be negative");
+            }
+            return config -> {
+                if (config.groups().isEmpty()) {
+                    if (group != null || weight != null) {
+                        throw invalid("The ensemble has no groups, so --group and --weight do not apply");
+                    }
+                    return config;
+                }
+                Long chosen = group == null ? config.groups().get(id) : group;
+                if (chosen == null) {
+                    throw invalid("The ensemble has groups. Specify the group of server " + id + " with --group");
+                }
+                return config.withGroup(id, chosen, weight == null ? config.weight(id) : weight);
+            };
+        }
+    }
+
+    @Command(
+            name = "add",
+            description =
+                    "Add a server without a vote and, unless it is an observer, promote it once it has caught up.",
+            mixinStandardHelpOptions = true)
+    static final class Add extends VoterChange {
+        private static final String FORM = "server.ID=HOST:QUORUM_PORT:ELECTION_PORT[:observer];CLIENT_PORT";
+
+        @Parameters(
+                arity = "1..2",
+                paramLabel = "[SERVERS] LINE",
+                hideParamSyntax = true,
+                description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "LINE: '" + FORM + "'"})
+        private List<String> arguments = new ArrayList<>();
+
+        @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
+        private boolean replace;
+
+        private ServerLine parse(String text) {
+            ServerLine line;
+            try {
+                line = ServerLine.parse(text.startsWith("server.") ? text : "server." + text);
+            } catch (MembershipFormatException malformed) {
+                throw invalid("Invalid server line " + malformed.getMessage());
+            }
+            if (text.contains(",")
+                    || line.clientAddress().or(line::secureClientAddress).isEmpty()) {
+                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM
+                        + "', in quotes because of the semicolon");
+            }
+            return line;
+        }
+
+        @Override
+        public Integer call() throws InterruptedException {
+            String text = arguments.get(arguments.size() - 1);
+            ServerLine line = parse(text.strip());
+            editor(arguments).add(line, grouping(line.id()), replace);
+            return ExitCodes.NORMAL;
+        }
+    }
+
+    @Command(name = "remove", description = "Remove a member.", mixinStandardHelpOptions = true)
+    static final class Remove extends Change {
+        @Parameters(
+                arity = "1..2",
+                paramLabel = "[SERVERS] ID",
+                hideParamSyntax = true,
+                description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The member to remove."})
+        private List<String> arguments = new ArrayList<>();
+
+        @Override
+        public Integer call() throws InterruptedException {
+            editor(arguments).remove(serverId(arguments));
+            return ExitCodes.NORMAL;
+        }
+    }
+
+    @Command(
+            name = "promote",
+            description = "Make an observer a voter once it has caught up.",
+            mixinStandardHelpOptions = true)
+    static final class Promote extends VoterChange {
+        @Parameters(
+                arity = "1..2",
+                paramLabel = "[SERVERS] ID",
+                hideParamSyntax = true,
+                description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The observer to promote."})
+        private List<String> arguments = new ArrayList<>();
+
+        @Override
+        public Integer call() throws InterruptedException {
+            long id = serverId(arguments);
+            editor(arguments).promote(id, grouping(id));
+            return ExitCodes.NORMAL;
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package io.zookit.cli.ensemble;
+
+import static io.zookit.cli.common.EnsembleAccess.refusal;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.client.Client;
+import io.zookit.status.EnsembleConfig;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberState;
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.ServerLine;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Changes the membership of a running ensemble. Each reconfig request is conditional on the configuration version that
+ * this class validated, so the request fails if the membership was changed concurrently.
+ *
+ * @param timeout the time limit of each wait
+ * @param force whether to skip the checks of this class; the leader still applies its own
+ */
+record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force, PrintWriter out) {
+    /** A member within this many transactions of the leader has caught up. Under load, the lag is rarely zero. */
+    private static final long CAUGHT_UP_LAG = 1_000;
+
+    /**
+     * Adds a member, or completes an interrupted addition.
+     *
+     * @param grouping assigns a new voter to its group
+     * @param replace whether an existing member's line may change
+     */
+    void add(ServerLine line, UnaryOperator<EnsembleConfig> grouping, boolean replace) throws InterruptedException {
+        long id = line.id();
+        Endpoint address = line.clientAddress().or(line::secureClientAddress).orElseThrow();
+        EnsembleStatus status = ensemble.statusWith(address);
+        EnsembleConfig config = config(status);
+        ServerLine existing = config.servers().get(id);
+        // Compute the new membership first, so that a missing group is reported before anything is changed.
+        EnsembleConfig result = line.voter() ? grouping.apply(config.with(line)) : config.with(line);
+        if (existing == null && line.voter() && hasCaughtUp(status, id)) {
+            // The server already follows the leader as a non-voter and has caught up, so add it as a voter directly.
+            finish(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
+            return;
+        }
+        if (existing == null && line.voter() && isNeededForQuorum(status, result, id)) {
+            finish(addAsVoter(status, line, address, result));
+            return;
+        }
+        if (existing == null) {
+            status = apply(status, config.with(line.withVote(false)), "Added server " + id + " as an observer.");
+        } else if (!existing.hasAddressesOf(line) || (existing.voter() && !line.voter())) {
+            if (!replace) {
+                throw refusal("Server " + id + " is already a member as " + existing
+                        + ". Use --replace to change it, or choose another id.");
+            }
+            ServerLine changed = line.withVote(line.voter() && existing.voter());
+            status = apply(status, changed.voter() ? result : config.with(changed), "Changed server " + id + ".");
+        } else if (existing.voter() == line.voter()) {
+            out.println("Server " + id + " is already a member.");
+        }
+        boolean awaitsVote = line.voter() && !config(status).voters().contains(id);
+        finish(awaitsVote ? giveVote(status, id, grouping) : status);
+    }
+
+    /** Makes an observer a voter once it has caught up. */
+    void promote(long id, UnaryOperator<EnsembleConfig> grouping) throws InterruptedException {
+        EnsembleStatus status = ensemble.status();
+        if (line(status, id).voter()) {
+            out.println("Server " + id + " is already a voter.");
+            finish(status);
+        } else {
+            finish(giveVote(status, id, grouping));
+        }
+    }
+
+    void remove(long id) throws InterruptedException {
+        EnsembleStatus status = ensemble.status();
+        line(status, id);
+        if (!force && status.member(id).filter(Member::leads).isPresent() && LeaderTransfer.electionIsRisky(status)) {
+            throw refusal("Refusing to remove the leader, because a diverged member could succeed it. "
+                    + EnsembleCommand.describe(status) + " Run move-leader first.");
+        }
+        finish(apply(status, config(status).without(id), "Removed server " + id + ". Stop it if it is still running."));
+    }
+
+    private EnsembleStatus giveVote(EnsembleStatus before, long id, UnaryOperator<EnsembleConfig> grouping)
+            throws InterruptedException {
+        EnsembleStatus status = before;
+        // Validate first, so that a missing group is reported without first waiting for the observer to catch up.
+        promoted(status, id, grouping);
+        if (!force && !hasCaughtUp(status, id)) {
+            out.println("Waiting for server " + id + " to catch up.");
+            out.flush();
+            status = ensemble.await(timeout, now -> hasCaughtUp(now, id));
+            if (!hasCaughtUp(status, id)) {
+                throw refusal("Server " + id + " has not caught up within " + timeout.toSeconds()
+                        + " s and remains an observer. " + String.join(" ", status.problems())
+                        + " Run \"member promote\" when it is ready, or \"member remove\".");
+            }
+        }
+        EnsembleConfig result = promoted(status, id, grouping);
+        Endpoint address = status.member(id).map(Member::address).orElse(null);
+        if (address != null && isNeededForQuorum(status, result, id)) {
+            ServerLine line = line(status, id).withVote(true);
+            String removed = "Removed observer " + id + " so that it can rejoin as a follower.";
+            return addAsVoter(apply(status, config(status).without(id), removed), line, address, result);
+        }
+        return apply(status, result, "Promoted server " + id + " to a voter.");
+    }
+
+    /**
+     * Returns whether a new membership has a serving quorum only together with a new voter, as when it replaces a dead
+     * one. That voter must acknowledge its own addition, which an observer cannot do.
+     */
+    private static boolean isNeededForQuorum(EnsembleStatus status, EnsembleConfig next, long id) {
+        Set<Long> serving = new HashSet<>(status.serving());
+        serving.remove(id);
+        boolean othersSuffice = next.faultTolerance(serving).isPresent();
+        serving.add(id);
+        return !othersSuffice && next.faultTolerance(serving).isPresent();
+    }
+
+    /** Waits until a server that is not a member has caught up as a follower without a vote, and makes it a voter. */
+    private EnsembleStatus addAsVoter(EnsembleStatus before, ServerLine line, Endpoint address, EnsembleConfig result)
+            throws InterruptedException {
+        long id = line.id();
+        out.println("Waiting for server " + id + " to catch up. The new membership needs it for a quorum.");
+        out.flush();
+        Predicate<EnsembleStatus> ready = now -> force ? follows(now, id) : follows(now, id) && hasCaughtUp(now, id);
+        EnsembleStatus status = ensemble.awaitWith(address, timeout, ready);
+        if (!ready.test(status)) {
+            throw refusal("Server " + id + " has not caught up within " + timeout.toSeconds()
+                    + " s and is not a member. " + String.join(" ", status.problems())
+                    + " Run \"member add '" + line + "'\" when it is ready.");
+        }
+        if (config(status).version() != config(before).version()) {
+            throw refusal("The membership was changed concurrently, and server " + id
+                    + " was not added. Run \"member add '" + line + "'\".");
+        }
+        return apply(status, result, "Added server " + id + " as a voter.");
+    }
+
+    private static boolean follows(EnsembleStatus status, long id) {
+        return status.member(id)
+                .filter(member -> "follower".equals(member.report().text(Field.ROLE)))
+                .isPresent();
+    }
+
+    private EnsembleConfig promoted(EnsembleStatus status, long id, UnaryOperator<EnsembleConfig> grouping) {
+        return grouping.apply(config(status).with(line(status, id).withVote(true)));
+    }
+
+    private static boolean hasCaughtUp(EnsembleStatus status, long id) {
+        return status.member(id)
+                .filter(member -> member.inQuorum() && Objects.requireNonNullElse(member.lag(), 0L) <= CAUGHT_UP_LAG)
+                .isPresent();
+    }
+
+    private EnsembleConfig config(EnsembleStatus status) {
+        if (!force || status.standalone()) {
+            EnsembleCommand.requireLeader(status);
+        }
+        EnsembleConfig config = status.config();
+        if (config == null) {
+            throw refusal("The membership could not be read; the servers may require --auth. "
+                    + EnsembleCommand.describe(status));
+        }
+        return config;
+    }
+
+    private ServerLine line(EnsembleStatus status, long id) {
+        ServerLine line = config(status).servers().get(id);
+        if (line == null) {
+            throw refusal("Server " + id + " is not a member.");
+        }
+        return line;
+    }
+
+    /** Commits a membership, and returns the status once the ensemble serves with it. */
+    private EnsembleStatus apply(EnsembleStatus before, EnsembleConfig next, String done) throws InterruptedException {
+        EnsembleConfig config = config(before);
+        Set<Long> serving = servingAfter(before, config, next);
+        if (!force && next.faultTolerance(serving).isEmpty()) {
+            throw refusal("Refusing the change: the serving members would not form a quorum of the voters "
+                    + next.voters() + ". " + EnsembleCommand.describe(before) + " Use --force to skip this check.");
+        }
+        boolean confirmed;
+        try (Client client = ensemble.connect(entryPoints(before))) {
+            confirmed = EnsembleAccess.confirmed(
+                    client.reconfigure(null, null, String.join(",", next.lines()), config.version()));
+        }
+        if (confirmed) {
+            out.println(done);
+            out.flush();
+        }
+        EnsembleStatus after = ensemble.await(
+                timeout,
+                now -> isNewer(now, config)
+                        && (before.faultTolerance() == null || now.faultTolerance() != null)
+                        && now.serving().containsAll(serving));
+        if (!confirmed) {
+            EnsembleConfig found = after.config();
+            if (found == null
+                    || !isNewer(after, config)
+                    || !found.voters().equals(next.voters())
+                    || !found.servers().keySet().equals(next.servers().keySet())) {
+                throw refusal("The connection was lost, and the change has not taken effect so far. Check the status.");
+            }
+            out.println(done);
+        }
+        return after;
+    }
+
+    private static boolean isNewer(EnsembleStatus status, EnsembleConfig old) {
+        return status.config() != null && status.config().version() > old.version();
+    }
+
+    /**
+     * Returns the members expected to serve after the reconfiguration. Excludes members whose quorum address changes,
+     * because the new address may be unreachable.
+     */
+    private static Set<Long> servingAfter(EnsembleStatus status, EnsembleConfig config, EnsembleConfig next) {
+        Set<Long> serving = new HashSet<>(status.serving());
+        serving.removeIf(id -> {
+            ServerLine old = config.servers().get(id);
+            ServerLine changed = next.servers().get(id);
+            return changed == null || (old != null && !old.quorumAddress().equals(changed.quorumAddress()));
+        });
+        return serving;
+    }
+
+    /**
+     * Returns the addresses of serving members to which the request can be sent. Prefers the addresses that the user
+     * has given, because the credentials may be valid only at those addresses.
+     */
+    private List<Endpoint> entryPoints(EnsembleStatus status) {
+        List<Endpoint> serving = status.members().stream()
+                .filter(member ->
+                        member.state() == MemberState.SERVING && member.report().text(Field.STATE) != null)
+                .map(Member::address)
+                .filter(Objects::nonNull)
+                .toList();
+        if (serving.isEmpty()) {
+            throw refusal(EnsembleCommand.describe(status) + " The membership cannot change without a quorum.");
+        }
+        List<Endpoint> given =
+                ensemble.servers().stream().filter(serving::contains).toList();
+        return given.isEmpty() ? serving : given;
+    }
+
+    private void finish(EnsembleStatus status) {
+        out.println(status.summary());
+    }
+}

@@ -1,0 +1,57 @@
+package io.zookit.cli.ensemble;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.status.EnsembleStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes another voter the leader. */
+@Command(
+        name = "move-leader",
+        description = {
+            "Make another voter the leader.",
+            "Writes are delayed briefly, and sessions are preserved. " + EnsembleCommand.PERMISSION_HELP
+        },
+        mixinStandardHelpOptions = true)
+public final class MoveLeaderCommand extends EnsembleCommand {
+    @Parameters(
+            arity = "0..2",
+            paramLabel = "[SERVERS] [ID]",
+            hideParamSyntax = true,
+            description = {
+                "SERVERS: " + EnsembleAccess.SERVERS_HELP,
+                "ID: The new leader. Default: the follower with the least lag."
+            })
+    private List<String> arguments = new ArrayList<>();
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: 60.")
+    private int timeoutSeconds = 60;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Duration timeout = timeout(timeoutSeconds);
+        boolean hasId = arguments.size() == 2 || (arguments.size() == 1 && isServerId(arguments.get(0)));
+        Long given = hasId ? serverId(arguments) : null;
+        EnsembleAccess ensemble = hasId || arguments.isEmpty() ? access(arguments) : access(arguments.get(0));
+        EnsembleStatus status = ensemble.status();
+        EnsembleStatus.Member leader = requireLeader(status);
+        long target = given != null
+                ? given
+                : LeaderTransfer.successor(status)
+                        .orElseThrow(() -> EnsembleAccess.refusal("No other voter can lead. " + describe(status)));
+        if (Objects.equals(leader.id(), target)) {
+            out().println("Server " + target + " is already the leader.");
+        } else {
+            new LeaderTransfer(ensemble, timeout).moveTo(target, status);
+            out().println("Moved the leadership from " + leader.name() + " to server " + target + ".");
+        }
+        return ExitCodes.NORMAL;
+    }
+}

@@ -1,0 +1,115 @@
+package io.zookit.cli.ensemble;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ToolException;
+import io.zookit.cli.ensemble.ReloadOutcome.State;
+import io.zookit.server.LocalReload;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.EnsembleStatus.Member;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes running servers apply the changes in their configuration files. */
+@Command(
+        name = "reload",
+        description = {
+            "Apply changed limits, rate limits and superusers from zoo.cfg without a restart.",
+            "Each server reads its own file. Without SERVERS and ID, reloads the server that the current user runs on this"
+                    + " machine, and needs no credentials. With them: " + EnsembleCommand.PERMISSION_HELP
+        },
+        footer = "Exit codes: 0 all changes are in effect, 1 a server was not reloaded or a change needs a restart,"
+                + " 2 nothing was changed because of an error.",
+        mixinStandardHelpOptions = true)
+public final class ReloadCommand extends EnsembleCommand {
+    @Parameters(
+            arity = "0..2",
+            paramLabel = "[SERVERS] [ID]",
+            hideParamSyntax = true,
+            description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The member to reload. Default: all members."
+            })
+    private List<String> arguments = new ArrayList<>();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The configuration file of the local server. The default is the one that zkServer.sh uses.")
+    private @Nullable Path config;
+
+    @Option(names = "--dry-run", description = "Validate and list the changes, but do not apply them.")
+    private boolean dryRun;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait for each server. Default: 60.")
+    private int timeoutSeconds = 60;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Duration timeout = timeout(timeoutSeconds);
+        if (arguments.isEmpty()) {
+            return ReloadOutcome.print(List.of(reloadLocally(timeout)), dryRun, out());
+        }
+        if (config != null) {
+            throw invalid("--config selects a local server, and cannot be combined with SERVERS or ID");
+        }
+        if (arguments.get(0).contains("/")) {
+            throw invalid("To reload the local server with the file " + arguments.get(0) + ", use --config");
+        }
+        boolean one = arguments.size() == 2 || isServerId(arguments.get(0));
+        long id = one ? serverId(arguments) : 0;
+        EnsembleAccess ensemble = one ? access(arguments) : access(arguments.get(0));
+        EnsembleStatus status = ensemble.status();
+        if (!status.standalone() && status.config() == null) {
+            throw new ToolException(describe(status) + " Nothing was changed.", ExitCodes.INVALID);
+        }
+        List<Member> members = one
+                ? List.of(status.member(id).orElseThrow(() -> invalid("Server " + id + " is not a member")))
+                : status.members();
+        return reload(members, new EnsembleReload(ensemble, timeout));
+    }
+
+    private ReloadOutcome reloadLocally(Duration timeout) {
+        Path file = config == null ? Path.of(context().properties().getOrDefault("zookit.config", "zoo.cfg")) : config;
+        if (Files.isDirectory(file)) {
+            throw invalid(file + " is a directory. Specify the configuration file, such as " + file.resolve("zoo.cfg"));
+        }
+        String name = file.toAbsolutePath().normalize().toString();
+        try {
+            return ReloadOutcome.of(name, LocalReload.request(file, dryRun, timeout));
+        } catch (ConnectException notSent) {
+            return ReloadOutcome.without(
+                    name,
+                    State.SKIPPED,
+                    "Cannot reach the server: " + notSent.getMessage()
+                            + ". Run this command as the server's user, or specify SERVERS.");
+        } catch (IOException lost) {
+            return ReloadOutcome.without(name, State.UNKNOWN, "No report: " + lost.getMessage() + ".");
+        }
+    }
+
+    /** Validates on all members first, so that one invalid file does not leave the members with different limits. */
+    private int reload(List<Member> members, EnsembleReload reload) throws InterruptedException {
+        List<ReloadOutcome> outcomes = new ArrayList<>();
+        for (Member member : members) {
+            outcomes.add(reload.request(member, true));
+        }
+        if (dryRun || outcomes.stream().anyMatch(outcome -> outcome.state() == State.REJECTED)) {
+            return ReloadOutcome.print(outcomes, true, out());
+        }
+        for (int index = 0; index < members.size(); index++) {
+            if (outcomes.get(index).state() == State.VALID) {
+                outcomes.set(index, reload.request(members.get(index), false));
+            }
+        }
+        return ReloadOutcome.print(outcomes, false, out());
+    }
+}

@@ -1,0 +1,197 @@
+package io.zookit.cli.history;
+
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.FileOwner;
+import io.zookit.cli.common.LocalAddress;
+import io.zookit.cli.common.LocalServer;
+import io.zookit.cli.common.ServerOptions;
+import io.zookit.cli.common.StorageCopy;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
+import io.zookit.config.Config;
+import io.zookit.history.History;
+import io.zookit.history.HistoryQueries;
+import io.zookit.history.HistoryText;
+import io.zookit.history.IndexDirectory;
+import io.zookit.history.QueryLimits;
+import io.zookit.history.RemoteHistory;
+import io.zookit.kernel.StartException;
+import io.zookit.spi.storage.SortedTables;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.wire.MemberQuery;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The command-line options that locate the data and index files for commands that query past transactions. */
+final class HistoryOptions {
+    /** The system property in which the scripts pass the server's configuration file. */
+    private static final String CONFIG_PROPERTY = "zookit.config";
+
+    /** The storage plugin that provides the format of the indexes, also for the files of other storages. */
+    private static final String INDEX_STORAGE = "mapdb";
+
+    private static final int HEAP_DIVISOR = 2;
+    private static final String ADVICE =
+            "Specify a running server with --server, or a server's zoo.cfg or data directory with --data.";
+
+    @Option(
+            names = "--data",
+            paramLabel = "PLACE",
+            description = "Read the history from local files: " + DataLocation.HELP
+                    + " (default without --server: the zoo.cfg that zkServer.sh uses).")
+    private @Nullable String data;
+
+    @Option(
+            names = "--index-dir",
+            paramLabel = "DIR",
+            description = "The directory for the indexes (default: " + IndexDirectory.NAME + " in the data directory).")
+    private @Nullable Path indexDirectory;
+
+    @Option(names = "--no-index", description = "Scan the log, and write no file.")
+    private boolean withoutIndex;
+
+    /** Runs a query, and then prints its warnings. */
+    <T> T query(ToolContext context, PrintWriter err, Function<HistoryQueries, T> query) {
+        DataLocation place = place(context);
+        try (Storage storage = place.load(context)) {
+            Optional<StorageArchive> archive = storage.archive();
+            if (archive.isEmpty()) {
+                Optional<LocalServer> server = LocalServer.of(place);
+                if (server.isPresent()) {
+                    return run(history(server.get()), err, query);
+                }
+                return StorageCopy.read(
+                        place,
+                        context,
+                        StorageCopy.Scope.HISTORY,
+                        copy -> run(StorageAdapters.archive(copy), null, err, query));
+            }
+            if (!place.hasFolder()
+                    && (StorageOwnership.isStandard(place.storage())
+                            || !storage.paths().isEmpty())) {
+                throw new ToolException(
+                        place.text() + " has no data of the storage " + place.storage() + ". " + ADVICE);
+            }
+            return run(archive.get(), withoutIndex ? null : indexes(context, place, archive.get(), err), err, query);
+        } finally {
+            err.flush();
+        }
+    }
+
+    private static HistoryQueries history(LocalServer server) {
+        return new RemoteHistory(
+                (path, request) -> server.run(new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request)),
+                EnsembleHistory.PAGE_BYTES);
+    }
+
+    private static <T> T run(
+            StorageArchive archive,
+            @Nullable IndexDirectory indexes,
+            PrintWriter err,
+            Function<HistoryQueries, T> query) {
+        QueryLimits limits = new QueryLimits(
+                Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
+                "Raise ZK_SERVER_HEAP, or choose a smaller subtree.",
+                () -> {});
+        T result = run(new History(archive, indexes, Long.MAX_VALUE, limits), err, query);
+        if (indexes != null) {
+            indexes.failure().ifPresent(failure -> err.println("warning: " + failure + ". Use --index-dir."));
+        }
+        return result;
+    }
+
+    private static <T> T run(HistoryQueries history, PrintWriter err, Function<HistoryQueries, T> query) {
+        T result = query.apply(history);
+        history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
+        return result;
+    }
+
+    /** Returns whether the user has asked for local files, by an option or with the configuration of a shadow. */
+    boolean isSpecified(ToolContext context) {
+        return data != null
+                || indexDirectory != null
+                || withoutIndex
+                || localData(context)
+                        .filter(place -> place.config().flag("shadow.enabled"))
+                        .isPresent();
+    }
+
+    /** Returns the data of the server on this machine, if there is any. */
+    Optional<DataLocation> localData(ToolContext context) {
+        try {
+            return Optional.of(place(context)).filter(DataLocation::hasFolder);
+        } catch (ToolException | StartException | StorageException | UncheckedIOException noUsableServer) {
+            return Optional.empty();
+        }
+    }
+
+    private DataLocation place(ToolContext context) {
+        String text = data != null ? data : context.properties().get(CONFIG_PROPERTY);
+        if (text == null) {
+            throw new ToolException(ADVICE, ExitCodes.INVALID);
+        }
+        // Users often pass the storage directory itself, such as a copy of version-2. Use its parent as the data
+        // directory in that case.
+        Path named = text.contains(",") || !Files.isDirectory(Path.of(text))
+                ? null
+                : Path.of(text).toAbsolutePath();
+        boolean isStorageFolder = named != null && (named.endsWith("version-2") || named.endsWith("mapdb-1"));
+        return DataLocation.parse(named != null && isStorageFolder ? String.valueOf(named.getParent()) : text, context);
+    }
+
+    private @Nullable IndexDirectory indexes(
+            ToolContext context, DataLocation place, StorageArchive archive, PrintWriter err) {
+        Path dataDirectory = place.config().dataDir();
+        Optional<FileOwner> owner = indexDirectory == null ? FileOwner.ofDirectory(dataDirectory) : Optional.empty();
+        return archive.sortedTables()
+                .or(() ->
+                        archive.allowsPlaintextIndexes() ? sortedTables(context, dataDirectory, err) : Optional.empty())
+                .map(tables -> new IndexDirectory(
+                        indexDirectory != null ? indexDirectory : dataDirectory.resolve(IndexDirectory.NAME),
+                        tables,
+                        created -> owner.ifPresent(server -> server.take(created))))
+                .orElse(null);
+    }
+
+    private static Optional<SortedTables> sortedTables(ToolContext context, Path dataDirectory, PrintWriter err) {
+        Config config = Config.builder()
+                .set("plugin.storage", INDEX_STORAGE)
+                .dataDir(dataDirectory)
+                .build();
+        try (Storage storage = new DataLocation(INDEX_STORAGE, config).load(context)) {
+            return storage.archive().flatMap(StorageArchive::sortedTables);
+        } catch (StartException notInstalled) {
+            err.println("warning: Indexes require the plugin storage-" + INDEX_STORAGE + ". The log is scanned.");
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the client address in the configuration file. A plain data directory has none. */
+    String ownServer(ToolContext context, ServerOptions options) {
+        Config config = place(context).config();
+        if (config.flag("shadow.enabled")) {
+            throw new ToolException(
+                    "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
+                    ExitCodes.INVALID);
+        }
+        return LocalAddress.secure(config, options.properties(context.properties()))
+                .or(() -> LocalAddress.plaintext(config))
+                .orElseThrow(() -> new ToolException(
+                        "Specify the running servers with --server HOST:PORT"
+                                + (config.secureClientPort().isPresent()
+                                        ? ", or the TLS settings in CLIENT_JVMFLAGS."
+                                        : "."),
+                        ExitCodes.INVALID));
+    }
+}

@@ -1,0 +1,179 @@
+package io.zookit.cli.history;
+
+import io.zookit.backup.Connection;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.LocalAddress;
+import io.zookit.cli.common.ServerOptions;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.cli.common.ToolException;
+import io.zookit.history.HistoryQueries;
+import io.zookit.history.Moment;
+import io.zookit.model.Escapes;
+import io.zookit.spi.storage.HistoryException;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.JsonWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Base class of the commands that read past transactions and states, either through a running ensemble or from local files. They take no lock on
+ * the files, so a server may be running.
+ */
+abstract class HistoryQueryCommand extends ToolCommand {
+    @Mixin
+    private HistoryOptions source = new HistoryOptions();
+
+    @Mixin
+    private ServerOptions credentials = new ServerOptions();
+
+    @Option(
+            names = "--server",
+            paramLabel = "SERVERS",
+            description =
+                    "One or more members of a running ensemble: HOST:PORT[,HOST:PORT...]. Without --data, the history is read"
+                            + " from the ensemble, which requires the superuser.")
+    private @Nullable String servers;
+
+    @Option(
+            names = "--member",
+            paramLabel = "ID",
+            description = "With --server: read the history of this member (default: the most complete one).")
+    private @Nullable Long member;
+
+    /** Null if the history is read from local files. */
+    private @Nullable EnsembleHistory ensemble;
+
+    /** Runs the command and returns its exit code. */
+    abstract int run(PrintWriter out) throws IOException;
+
+    @Override
+    public final Integer call() throws IOException {
+        PrintWriter out = out();
+        try {
+            EnsembleHistory remote = remoteHistory();
+            return remote == null ? run(out) : runRemotely(remote, out);
+        } catch (HistoryException failure) {
+            throw new ToolException(
+                    Escapes.controls(String.valueOf(failure.getMessage())),
+                    switch (failure.reason()) {
+                        case INVALID -> ExitCodes.INVALID;
+                        case NOT_FOUND -> ExitCodes.FINDINGS;
+                        default -> ExitCodes.NO_DATA_ACCESS;
+                    });
+        } finally {
+            out.flush();
+            err().flush();
+        }
+    }
+
+    private @Nullable EnsembleHistory remoteHistory() {
+        if (servers != null && !source.isSpecified(context())) {
+            try {
+                EnsembleAccess access = new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO);
+                return new EnsembleHistory(access, member, err());
+            } catch (IllegalArgumentException invalid) {
+                throw new ToolException(String.valueOf(invalid.getMessage()), ExitCodes.INVALID);
+            }
+        }
+        if (member != null) {
+            throw new ToolException(
+                    "--member requires --server, and excludes the options for local files.", ExitCodes.INVALID);
+        }
+        if (servers != null && !writes()) {
+            throw new ToolException(
+                    "--server excludes local files, such as those of --data or of a shadow.", ExitCodes.INVALID);
+        }
+        return null;
+    }
+
+    /** Returns whether the command also writes to the servers. It may then take the history from local files. */
+    boolean writes() {
+        return false;
+    }
+
+    /** Returns whether the command itself finds out if the history lacks the changes that it needs. */
+    boolean checksLag() {
+        return false;
+    }
+
+    final <T> T query(Function<HistoryQueries, T> query) {
+        return ensemble != null ? ensemble.query(query) : source.query(context(), err(), query);
+    }
+
+    /** Runs the command with the ensemble's history. If that is unavailable, starts again with the files of a member on this machine. */
+    private int runRemotely(EnsembleHistory remote, PrintWriter out) throws IOException {
+        try (remote) {
+            ensemble = remote;
+            int exitCode = run(out);
+            if (remote.lags() && !checksLag()) {
+                err().println("warning: The log of that member lacks the newest changes. Its disk may be stalled.");
+                return Math.max(exitCode, ExitCodes.FINDINGS);
+            }
+            return exitCode;
+        } catch (EnsembleHistory.UnavailableException failure) {
+            DataLocation local = source.localData(context())
+                    .filter(place -> writes()
+                            && member == null
+                            && LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))
+                    .orElseThrow(() -> new ToolException(failure.getMessage()
+                            + (writes() ? " To read the history from a member's files instead, add --data." : "")));
+            err().println(failure.getMessage() + " Reading the history in " + local.text() + " instead.");
+            err().flush();
+        }
+        ensemble = null;
+        return run(out);
+    }
+
+    /** Parses the value of an option that limits a query. */
+    final @Nullable Moment moment(@Nullable String text) {
+        return text == null
+                ? null
+                : Moment.parse(
+                        text,
+                        Instant.now(),
+                        ZoneId.systemDefault(),
+                        moment -> query(history -> history.contains(moment)));
+    }
+
+    /** Parses the value of {@code --at}, and prints how a time was interpreted. */
+    final @Nullable Moment pastMoment(@Nullable String text) {
+        Moment moment = moment(text);
+        if (moment != null && moment.isTime()) {
+            err().println("The time is "
+                    + Instant.ofEpochMilli(moment.value()).atZone(ZoneId.systemDefault()) + " (" + moment
+                    + ").");
+            err().flush();
+        }
+        return moment == null ? null : moment.requirePast(Instant.now());
+    }
+
+    /** Returns the servers that the user has given, or else the one on this machine. */
+    final String servers() {
+        return servers == null ? source.ownServer(context(), credentials) : servers;
+    }
+
+    final Connection connection() {
+        String target = servers();
+        if (target.contains("/")) {
+            throw new ToolException(
+                    "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
+                    ExitCodes.INVALID);
+        }
+        return credentials.connection(target, context().properties(), commandLine());
+    }
+
+    /** Returns one line of JSON that is safe to print on a terminal. */
+    static String json(Object fields) {
+        return JsonWriter.text(fields, JsonWriter.Style.ASCII);
+    }
+}

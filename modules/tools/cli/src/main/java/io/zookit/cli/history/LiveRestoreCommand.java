@@ -1,0 +1,168 @@
+package io.zookit.cli.history;
+
+import io.zookit.backup.RestoreTarget;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ToolException;
+import io.zookit.history.DeletedSubtree;
+import io.zookit.history.HistoryText;
+import io.zookit.history.Moment;
+import io.zookit.history.PastSubtree;
+import io.zookit.model.ZnodePath;
+import io.zookit.subtree.Action;
+import io.zookit.subtree.LiveSubtree;
+import io.zookit.subtree.Report;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * Base class of the commands that read an earlier state of znodes from the history and write it to a running
+ * ensemble. They always begin with a dry run.
+ */
+abstract class LiveRestoreCommand extends HistoryQueryCommand {
+    private static final int LISTED_MAX = 20;
+
+    @Option(names = "--dry-run", description = "Print the changes and check the permissions, but change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Write the changes without asking for confirmation.")
+    private boolean yes;
+
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "List every change instead of the first " + LISTED_MAX + ".")
+    private boolean verbose;
+
+    @Override
+    final boolean writes() {
+        return true;
+    }
+
+    @Override
+    boolean checksLag() {
+        return true;
+    }
+
+    /** Runs a task in a session with the running servers, and returns its exit code. */
+    final int connected(RestoreTarget.Task<Integer> task) throws IOException {
+        return RestoreTarget.run(connection(), "Run the command again: it continues where it stopped.", task);
+    }
+
+    /** Returns a sentence if the history lacks changes of a subtree up to a moment; {@code null} is the present. */
+    final Optional<String> historyLag(ZnodeSession session, String path, @Nullable Moment until) {
+        String problem = ZnodePath.problem(path);
+        if (problem != null) {
+            throw new ToolException(HistoryText.printable(path) + ": " + problem, ExitCodes.INVALID);
+        }
+        long appliedZxid = session.sync();
+        return query(history -> history.awaitLog(until, appliedZxid, () -> LiveSubtree.lastChangeZxid(session, path)));
+    }
+
+    /** Restores deleted znodes. The result is incomplete if the history may hold only a part of the mistake. */
+    final int restore(
+            ZnodeSession session,
+            DeletedSubtree deleted,
+            Optional<String> lag,
+            SubtreeRecovery.Mode mode,
+            int versionMargin,
+            PrintWriter out)
+            throws IOException {
+        int exitCode =
+                printNotes(Stream.concat(lag.stream(), deleted.notes().stream()).toList(), out);
+        return Math.max(exitCode, restore(session, deleted.subtree(), mode, versionMargin, out));
+    }
+
+    /** Prints the dry run, and writes the changes once they are confirmed. Returns the exit code. */
+    final int restore(
+            ZnodeSession session, PastSubtree subtree, SubtreeRecovery.Mode mode, int versionMargin, PrintWriter out)
+            throws IOException {
+        if (subtree.ephemerals() > 0) {
+            out.println("note: " + subtree.ephemerals()
+                    + " ephemeral znodes are not restored. Their owners must create them again.");
+        }
+        SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
+        Report plan = listing(action -> verbose || !isKept(action), out);
+        List<String> notes = recovery.run(true, plan);
+        out.println("Dry run on " + servers() + ": " + summary(plan, "to create", "to update", "to delete"));
+        if (dryRun || !yes) {
+            int exitCode = printNotes(notes, out);
+            if (dryRun) {
+                return exitCode;
+            }
+            if (plan.changes() == 0) {
+                out.println(notes.isEmpty() ? "Nothing to restore." : "Nothing was changed.");
+                return exitCode;
+            }
+            if (!isConfirmed(out)) {
+                out.println("Nothing was changed. Add --yes to write the changes.");
+                return ExitCodes.FINDINGS;
+            }
+        }
+        // Run even without changes, because an interrupted run may have left the sequence counters too low.
+        Report done = listing(action -> !isKept(action) && !action.isChange(), out);
+        notes = recovery.run(false, done);
+        out.println(
+                plan.changes() + done.changes() == 0 && notes.isEmpty()
+                        ? "Nothing to restore."
+                        : "Restored: " + summary(done, "created", "updated", "deleted"));
+        return printNotes(notes, out);
+    }
+
+    private boolean isConfirmed(PrintWriter out) throws IOException {
+        if (!context().isOutputTerminal()) {
+            return false;
+        }
+        out.print("Write these changes? [y/N] ");
+        out.flush();
+        String answer = context().inputReader().readLine();
+        return answer != null && List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+
+    private static int printNotes(List<String> notes, PrintWriter out) {
+        notes.forEach(note -> out.println("note: " + HistoryText.printable(note)));
+        return notes.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+    }
+
+    private static boolean isKept(Action action) {
+        return action == Action.KEEP || action == Action.KEEP_NEWER;
+    }
+
+    /** Returns a report that prints the first znodes with a selected action. */
+    private Report listing(Predicate<Action> selected, PrintWriter out) {
+        AtomicLong listed = new AtomicLong();
+        return new Report((action, path) -> {
+            if (!selected.test(action)) {
+                return;
+            }
+            if (verbose || listed.incrementAndGet() <= LISTED_MAX) {
+                out.println("  " + action.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " "
+                        + HistoryText.printable(path));
+            } else if (listed.get() == LISTED_MAX + 1) {
+                out.println("  ... (--verbose lists all)");
+            }
+        });
+    }
+
+    private static String summary(Report report, String created, String updated, String deleted) {
+        BiFunction<Action, String, String> count =
+                (action, label) -> report.count(action) > 0 ? ", " + report.count(action) + " " + label : "";
+        return report.count(Action.CREATE) + " znodes " + created + count.apply(Action.UPDATE, updated)
+                + count.apply(Action.DELETE, deleted) + count.apply(Action.KEEP, "existing left unchanged")
+                + count.apply(Action.DIFFERENT, "different and not restored")
+                + count.apply(Action.CONFLICT, "changed by other clients")
+                + count.apply(Action.KEEP_NEWER, "newer left in place") + count.apply(Action.SKIP, "skipped")
+                + count.apply(Action.DENIED, "denied") + count.apply(Action.REJECTED, "rejected") + ".";
+    }
+}

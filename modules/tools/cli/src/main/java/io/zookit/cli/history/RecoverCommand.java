@@ -1,0 +1,102 @@
+package io.zookit.cli.history;
+
+import io.zookit.backup.RestoreOptions;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ToolException;
+import io.zookit.history.DeletedSubtree;
+import io.zookit.history.HistoryText;
+import io.zookit.history.Moment;
+import io.zookit.history.PastSubtree;
+import io.zookit.model.Zxid;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Restores a subtree of a running ensemble to its state at a zxid or time. */
+@Command(
+        name = "recover",
+        description = "Restore a subtree of a running ensemble to its state at a zxid or time, after a dry run.",
+        footer = "MOMENT is " + Moment.FORMS + ".",
+        mixinStandardHelpOptions = true)
+public final class RecoverCommand extends LiveRestoreCommand {
+    @Parameters(paramLabel = "PATH", description = "The root of the subtree.")
+    private String path = "";
+
+    @Option(names = "--at", paramLabel = "MOMENT", description = "The state to restore.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--before",
+            paramLabel = "MOMENT",
+            description = "Instead of --at: the state just before this moment, such as the zxid of a mistake.")
+    private @Nullable String before;
+
+    @Option(
+            names = "--deleted-since",
+            paramLabel = "MOMENT",
+            description = "Instead of --at: recreate every znode that clients have deleted from this moment on.")
+    private @Nullable String deletedSince;
+
+    @Option(names = "--missing-only", description = "Only create missing znodes; keep the data of existing ones.")
+    private boolean missingOnly;
+
+    @Option(
+            names = "--delete-newer",
+            description = "Also delete znodes that did not exist then, except ephemeral ones.")
+    private boolean deleteNewer;
+
+    @Option(
+            names = "--version-margin",
+            paramLabel = "COUNT",
+            description = "Add this to the data version of each recreated znode that was ever modified, so that its"
+                    + " later versions do not repeat (default: ${DEFAULT-VALUE}).")
+    private int versionMargin = RestoreOptions.VERSION_MARGIN;
+
+    @Override
+    int run(PrintWriter out) throws IOException {
+        if (missingOnly && deleteNewer) {
+            throw new ToolException("--missing-only and --delete-newer exclude each other.", ExitCodes.INVALID);
+        }
+        if (versionMargin < 0) {
+            throw new ToolException("--version-margin must not be negative.", ExitCodes.INVALID);
+        }
+        if (Stream.of(at, before, deletedSince).filter(Objects::nonNull).count() != 1
+                || (deletedSince != null && deleteNewer)) {
+            throw new ToolException(
+                    "Specify one of --at, --before and --deleted-since. --delete-newer excludes --deleted-since.",
+                    ExitCodes.INVALID);
+        }
+        Moment since = pastMoment(deletedSince);
+        if (since != null) {
+            return connected(session -> {
+                Optional<String> lag = historyLag(session, path, null);
+                DeletedSubtree deleted = query(history -> history.deletedSince(path, since));
+                return restore(session, deleted, lag, SubtreeRecovery.Mode.CREATE_MISSING, versionMargin, out);
+            });
+        }
+        Moment mistake = pastMoment(before);
+        Moment moment = mistake == null ? pastMoment(at) : mistake.previous();
+        return connected(session -> recover(session, moment, out));
+    }
+
+    private int recover(ZnodeSession session, @Nullable Moment moment, PrintWriter out) throws IOException {
+        Optional<String> lag = historyLag(session, path, moment);
+        if (lag.isPresent()) {
+            throw new ToolException(lag.get() + " Nothing was changed.", ExitCodes.FINDINGS);
+        }
+        PastSubtree subtree = query(history -> history.read(path, true, moment));
+        subtree.requireZnodes(path);
+        out.println(HistoryText.printable(path) + " had " + subtree.znodes().size() + " znodes at zxid "
+                + Zxid.text(subtree.zxid()) + ".");
+        SubtreeRecovery.Mode mode = deleteNewer ? SubtreeRecovery.Mode.MIRROR : SubtreeRecovery.Mode.OVERWRITE;
+        return restore(session, subtree, missingOnly ? SubtreeRecovery.Mode.CREATE_MISSING : mode, versionMargin, out);
+    }
+}

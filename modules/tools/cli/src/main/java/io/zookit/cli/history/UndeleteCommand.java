@@ -1,0 +1,143 @@
+package io.zookit.cli.history;
+
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.HexConverter;
+import io.zookit.cli.common.Timestamps;
+import io.zookit.cli.common.ToolException;
+import io.zookit.history.DeletedSubtree;
+import io.zookit.history.Deletion;
+import io.zookit.history.History;
+import io.zookit.history.HistoryQueries;
+import io.zookit.history.HistoryRange;
+import io.zookit.history.HistoryText;
+import io.zookit.history.Moment;
+import io.zookit.history.RankedDeletions;
+import io.zookit.model.Zxid;
+import io.zookit.subtree.SubtreeRecovery;
+import io.zookit.subtree.ZnodeSession;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Finds the last deletion of a subtree and recreates its znodes in a running ensemble. */
+@Command(
+        name = "undelete",
+        description = "Find the last deletion of a subtree and recreate its znodes, after a dry run.",
+        footer = "MOMENT is " + Moment.FORMS + ".",
+        mixinStandardHelpOptions = true)
+public final class UndeleteCommand extends LiveRestoreCommand {
+    @Parameters(arity = "0..1", paramLabel = "PATH", description = "The root of the deleted subtree.")
+    private String path = "";
+
+    @Option(
+            names = "--list",
+            description = "List the deletions below PATH (default: /), whole subtrees first, and restore nothing.")
+    private boolean list;
+
+    @Option(names = "--ungrouped", description = "With --list: list the newest deletions individually, oldest first.")
+    private boolean ungrouped;
+
+    @Option(
+            names = "--deletion",
+            paramLabel = "ZXID",
+            converter = HexConverter.class,
+            description = "Undo this deletion, as --list identifies it.")
+    private @Nullable Long chosen;
+
+    @Option(names = "--before", paramLabel = "MOMENT", description = "Ignore deletions from this moment on.")
+    private @Nullable String before;
+
+    @Option(
+            names = "--pause",
+            paramLabel = "SECONDS",
+            description = "The longest pause between the deletes of one deletion (default: ${DEFAULT-VALUE}).")
+    private int pauseSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(History.PAUSE_MILLIS);
+
+    @Option(names = "--overwrite", description = "Also replace the data and ACLs of znodes that were created again.")
+    private boolean overwrite;
+
+    @Override
+    int run(PrintWriter out) throws IOException {
+        if (pauseSeconds < 0) {
+            throw new ToolException("--pause must not be negative.", ExitCodes.INVALID);
+        }
+        Moment limit = moment(before);
+        long pauseMillis = TimeUnit.SECONDS.toMillis(pauseSeconds);
+        if (list) {
+            return list(path.isEmpty() ? "/" : path, limit, pauseMillis, out);
+        }
+        if (ungrouped) {
+            throw new ToolException("--ungrouped requires --list.", ExitCodes.INVALID);
+        }
+        if (path.isEmpty() && chosen == null) {
+            throw new ToolException("Specify a PATH, or use --list.", ExitCodes.INVALID);
+        }
+        path = path.isEmpty() ? "/" : path;
+        return connected(session -> undelete(session, limit, pauseMillis, out));
+    }
+
+    @Override
+    boolean checksLag() {
+        return !list;
+    }
+
+    private int list(String top, @Nullable Moment limit, long pauseMillis, PrintWriter out) {
+        RankedDeletions found = query(history -> {
+            RankedDeletions ranked = history.rankedDeletions(top, limit, pauseMillis);
+            if (!ungrouped) {
+                return ranked;
+            }
+            List<Deletion> newest = history.deletions(top, limit, pauseMillis);
+            return new RankedDeletions(newest, List.of(), ranked.total() - newest.size());
+        });
+        HistoryRange range = query(HistoryQueries::range);
+        for (Deletion each : found.deletions()) {
+            out.println(Timestamps.format(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
+                    + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
+                    + HistoryText.printable(each.root()));
+        }
+        for (RankedDeletions.Group group : found.groups()) {
+            out.println(group.deletions() + " more deletions of " + group.znodes() + " znodes below "
+                    + HistoryText.printable(group.parent()) + " (--ungrouped lists them)");
+        }
+        out.println(found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + range);
+        if (found.omitted() > 0) {
+            out.println("note: The list is truncated, and lacks " + found.omitted()
+                    + " deletions. Specify a deeper PATH, or use --before.");
+            return ExitCodes.FINDINGS;
+        }
+        return ExitCodes.NORMAL;
+    }
+
+    private int undelete(ZnodeSession session, @Nullable Moment limit, long pauseMillis, PrintWriter out)
+            throws IOException {
+        Long lastZxid = chosen;
+        Optional<String> lag = historyLag(session, path, limit == null ? null : limit.previous());
+        if (lag.isPresent() && lastZxid == null) {
+            throw new ToolException(
+                    lag.get()
+                            + " Nothing was restored. To undo a deletion that this history contains, use --list and --deletion.",
+                    ExitCodes.FINDINGS);
+        }
+        DeletedSubtree deleted = query(history -> lastZxid == null
+                ? history.lastDeletion(path, limit, pauseMillis)
+                : history.deletion(path, lastZxid, pauseMillis));
+        Deletion deletion = deleted.deletion();
+        String who = deletion.sessionId() == 0 ? "The server" : "Session 0x" + Long.toHexString(deletion.sessionId());
+        // A deletion ends with the top of its subtree, so none of it can then be missing from a log that lags.
+        boolean whole = deleted.subtree().znodes().containsKey(path);
+        String where = whole ? " of " : " below ";
+        out.println(who + " deleted " + deletion.znodes() + " znodes" + where + HistoryText.printable(path) + " at "
+                + Timestamps.format(deletion.firstTime()) + " (zxid " + Zxid.text(deletion.firstZxid()) + " to "
+                + Zxid.text(deletion.lastZxid()) + ").");
+
+        SubtreeRecovery.Mode mode = overwrite ? SubtreeRecovery.Mode.OVERWRITE : SubtreeRecovery.Mode.CREATE_MISSING;
+        return restore(session, deleted, whole ? Optional.empty() : lag, mode, 0, out);
+    }
+}

@@ -1,0 +1,92 @@
+package io.zookit.cli.monitor;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.wire.JsonWriter;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows the members and the health of a running ensemble. The exit codes follow the convention of Nagios plugins. */
+@Command(
+        name = "status",
+        description = "Show the members, health and fault tolerance of an ensemble.",
+        addMethodSubcommands = false,
+        exitCodeOnInvalidInput = StatusCommand.EXIT_UNKNOWN,
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:Healthy.",
+            "1:Degraded: there is a quorum, but a member needs attention.",
+            "2:Unavailable: there is no leader with a quorum, or a split brain.",
+            "3:Unknown: a member or a value could not be queried, or the arguments are invalid."
+        },
+        mixinStandardHelpOptions = true)
+public final class StatusCommand extends EnsembleCommand {
+    static final int EXIT_UNKNOWN = 3;
+    private static final int EXIT_UNAVAILABLE = 2;
+    private static final int SECONDS_MAX = 3_600;
+    private static final Duration LOOKUP_LIFETIME = Duration.ofMinutes(1);
+    private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
+
+    @Parameters(arity = "0..1", paramLabel = "SERVERS", description = EnsembleAccess.SERVERS_HELP)
+    private String servers = EnsembleAccess.DEFAULT_SERVERS;
+
+    @Option(names = "--json", description = "Print one JSON object; with --watch, one on each line.")
+    private boolean json;
+
+    @Option(
+            names = "--no-write-check",
+            description = "Do not test each member with a transaction that changes nothing.")
+    private boolean noWrite;
+
+    @Option(names = "--watch", description = "Repeat until interrupted.")
+    private boolean watch;
+
+    @Option(names = "--every", paramLabel = "SECONDS", description = "The interval of --watch. Default: 2.")
+    private int intervalSeconds = 2;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description = "The time after which a member is unreachable. Default: 2.")
+    private int timeoutSeconds = 2;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (Math.min(intervalSeconds, timeoutSeconds) < 1 || Math.max(intervalSeconds, timeoutSeconds) > SECONDS_MAX) {
+            throw invalid("--every and --timeout must be from 1 to " + SECONDS_MAX);
+        }
+        EnsembleAccess ensemble = access(servers, (int) TimeUnit.SECONDS.toMillis(timeoutSeconds), LOOKUP_LIFETIME);
+        boolean redraws = watch && context().properties().containsKey("zookit.screen");
+        PrintWriter out = out();
+        while (true) {
+            EnsembleStatus status = noWrite ? ensemble.status() : ensemble.statusAfterWrites();
+            if (json) {
+                out.println(JsonWriter.text(status.fields(), JsonWriter.Style.ASCII));
+            } else {
+                out.print(redraws ? CLEAR_SCREEN : "");
+                StatusText.lines(status, watch).forEach(out::println);
+            }
+            // checkError flushes, and detects that the reader of a pipe has exited.
+            if (out.checkError() || !watch) {
+                return exitCode(status.health());
+            }
+            TimeUnit.SECONDS.sleep(intervalSeconds);
+            out.print(redraws || json ? "" : System.lineSeparator());
+        }
+    }
+
+    private static int exitCode(EnsembleStatus.Health health) {
+        return switch (health) {
+            case HEALTHY -> ExitCodes.NORMAL;
+            case DEGRADED -> ExitCodes.FINDINGS;
+            case UNAVAILABLE -> EXIT_UNAVAILABLE;
+            case UNKNOWN -> EXIT_UNKNOWN;
+        };
+    }
+}

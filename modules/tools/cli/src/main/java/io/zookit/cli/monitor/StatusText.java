@@ -1,0 +1,122 @@
+package io.zookit.cli.monitor;
+
+import io.zookit.model.Escapes;
+import io.zookit.model.Zxid;
+import io.zookit.status.Election;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberState;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MemberStatus.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the status of an ensemble for a terminal. */
+final class StatusText {
+    private static final List<String> HEADINGS = List.of(
+            "ID",
+            "ADDRESS",
+            "STATE",
+            "ROLE",
+            "ZXID",
+            "LAG",
+            "CLIENTS",
+            "HEAP FREE",
+            "DISK FREE",
+            "DIGEST",
+            "VERSION",
+            "HISTORY");
+    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
+    private static final int ELECTIONS_SHOWN = 3;
+    private static final int KIBI = 1024;
+    /** Apache ZooKeeper appends a commit hash to its version. */
+    private static final String COMMIT_HASH = "-[0-9a-f]{40}$";
+
+    private StatusText() {}
+
+    /** @param timed whether to begin with the time of the status */
+    static List<String> lines(EnsembleStatus status, boolean timed) {
+        List<String> lines = new ArrayList<>();
+        if (timed) {
+            lines.add(TextTable.time(status.timeMillis()));
+        }
+        lines.addAll(TextTable.lines(Stream.concat(
+                        Stream.of(HEADINGS), status.members().stream().map(member -> row(member, status.members())))
+                .toList()));
+        if (!status.elections().isEmpty()) {
+            lines.add("");
+            lines.add("Recent elections:");
+            status.elections().stream().limit(ELECTIONS_SHOWN).forEach(election -> lines.add("  " + line(election)));
+        }
+        lines.add("");
+        lines.add(status.health().name() + ": " + status.summary());
+        status.problems().forEach(problem -> lines.add("  " + problem));
+        status.members().stream()
+                .filter(member -> member.state() == MemberState.SERVING && member.detail() != null)
+                .forEach(member -> lines.add("  Note on " + member.name() + ": " + member.detail() + "."));
+        return lines;
+    }
+
+    private static List<String> row(Member member, List<Member> all) {
+        MemberStatus report = member.report();
+        Long zxid = report.number(Field.ZXID);
+        return List.of(
+                cell(member.id()),
+                cell(member.address()),
+                member.draining() && member.state() == MemberState.SERVING
+                        ? "drained"
+                        : member.state().text(),
+                cell(report.text(Field.ROLE)),
+                cell(zxid == null ? null : Zxid.text(zxid)),
+                cell(member.lag()),
+                cell(report.number(Field.CLIENTS)),
+                bytes(report.number(Field.HEAP_HEADROOM_BYTES)),
+                bytes(report.number(Field.DISK_HEADROOM_BYTES)),
+                cell(report.text(Field.DIGEST)),
+                version(report, all),
+                TextTable.age(report.number(Field.HISTORY_SECONDS)));
+    }
+
+    /** Appends the commit if another member has the same version, but is a different build. */
+    private static String version(MemberStatus report, List<Member> all) {
+        String version = report.text(Field.VERSION);
+        String commit = report.text(Field.COMMIT);
+        boolean isAmbiguous = commit != null
+                && all.stream()
+                        .map(Member::report)
+                        .anyMatch(other -> Objects.equals(version, other.text(Field.VERSION))
+                                && !commit.equals(other.text(Field.COMMIT)));
+        return cell(version).replaceFirst(COMMIT_HASH, "") + (isAmbiguous ? "+" + cell(commit) : "");
+    }
+
+    private static String cell(@Nullable Object value) {
+        return value == null ? "-" : Escapes.controls(value.toString());
+    }
+
+    /** Formats a size with one decimal place, in the largest binary unit that fits. */
+    static String bytes(@Nullable Long bytes) {
+        if (bytes == null || bytes < KIBI) {
+            return bytes == null ? "-" : bytes + " B";
+        }
+        double value = (double) bytes / KIBI;
+        int unit = 0;
+        for (; value >= KIBI; unit++) {
+            value /= KIBI;
+        }
+        // Formatting a decimal number would load the JDK's locale data.
+        long tenths = Math.round(value * 10);
+        return tenths / 10 + "." + tenths % 10 + " " + UNITS.get(unit);
+    }
+
+    private static String line(Election election) {
+        Election.Result result = election.result();
+        String outcome = result == null
+                ? "in progress"
+                : "epoch " + result.epoch() + (result.won() ? ", server " + election.member() + " elected" : "")
+                        + " after " + result.durationMillis() + " ms";
+        return TextTable.time(election.startMillis()) + "  " + outcome + ": " + election.reason();
+    }
+}

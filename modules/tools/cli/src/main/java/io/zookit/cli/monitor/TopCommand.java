@@ -1,0 +1,214 @@
+package io.zookit.cli.monitor;
+
+import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.QuerySession;
+import io.zookit.cli.common.ToolException;
+import io.zookit.client.SecureSockets;
+import io.zookit.status.LoadQueries;
+import io.zookit.status.ProbeException;
+import io.zookit.wire.JsonReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.HttpsURLConnection;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows the paths, clients and users that cause the most load in an ensemble, or on one server. */
+@Command(
+        name = "top",
+        description = {
+            "Show the subtrees, sessions, users and paths that cause the most load.",
+            "A client address covers the whole ensemble. " + EnsembleCommand.PERMISSION_HELP
+        })
+public final class TopCommand extends QueryCommand {
+    /** Set by zkTool.sh if standard output is a terminal. */
+    private static final String SCREEN_PROPERTY = "zookit.screen";
+
+    private static final String SECURE = "https://";
+    private static final String EMPTY_SCREEN = "\u001b[H\u001b[2J";
+    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
+    private static final int COUNT_MAX = LoadQueries.COUNT_MAX;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "SERVERS",
+            description =
+                    "The client address of one or more members, or [https://]HOST:PORT of one server's admin port. Default: localhost:8080.",
+            defaultValue = "localhost:8080")
+    private String server = "";
+
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            defaultValue = "10",
+            description = "The number of entries in each list, at most 100.")
+    private int count = 10;
+
+    @Option(names = "--every", paramLabel = "SECONDS", description = "Refresh at this interval, in seconds.")
+    private int seconds;
+
+    @Option(
+            names = "--commands",
+            paramLabel = "PATH",
+            defaultValue = "/commands",
+            description = "The URL path of the admin commands (admin.commandURL).")
+    private String commands = "/commands";
+
+    private String clientPortProblem = "no valid response; it may require TLS (--cert, --key, --cacert)";
+    private int rounds;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (count < 1 || count > COUNT_MAX || seconds < 0) {
+            throw invalid("--count must be from 1 to " + COUNT_MAX + ", --every at least 1");
+        }
+        if (!isClientAddress()) {
+            return repeat(this::printAdminPort);
+        }
+        EnsembleAccess ensemble = access(server);
+        while (true) {
+            int roundsBefore = rounds;
+            try (QuerySession session = QuerySession.open(ensemble)) {
+                return repeat(() -> print(
+                        new LoadQueries(session).top(count),
+                        result -> List.of(text(result.map()).stripTrailing())));
+            } catch (ToolException lost) {
+                if (rounds == roundsBefore) {
+                    throw lost;
+                }
+                inform(lost.getMessage() + " Connecting again.");
+            }
+        }
+    }
+
+    private boolean isClientAddress() {
+        if (server.startsWith(SECURE)) {
+            return false;
+        }
+        EnsembleAccess ensemble = access(server);
+        try {
+            return ensemble.servers().size() > 1
+                    || ensemble.srvr(ensemble.servers().get(0)).matches("(?s)(Zookeeper version|This ZooKeeper).*");
+        } catch (ProbeException failure) {
+            clientPortProblem = String.valueOf(failure.getMessage());
+            return false;
+        }
+    }
+
+    /** Prints the rankings once, and returns the exit code. */
+    private interface Round {
+        int print() throws InterruptedException;
+    }
+
+    private int repeat(Round round) throws InterruptedException {
+        while (true) {
+            int exitCode = round.print();
+            rounds++;
+            // checkError flushes, and detects that the reader of a pipe has exited.
+            if (out().checkError() || seconds == 0) {
+                return exitCode;
+            }
+            TimeUnit.SECONDS.sleep(seconds);
+            out().print(redraws() || printsJson() ? "" : "\n");
+        }
+    }
+
+    private boolean redraws() {
+        return context().properties().containsKey(SCREEN_PROPERTY) && seconds > 0;
+    }
+
+    private String text(Map<?, ?> rankings) {
+        return (redraws() ? EMPTY_SCREEN : "") + TopText.of(server, rankings);
+    }
+
+    private int printAdminPort() {
+        String answer = fetch();
+        if (printsJson()) {
+            out().println(answer);
+            out().flush();
+        }
+        // Throws if the response reports an error, so that the exit code shows it even with --json.
+        Map<?, ?> fields = read(answer);
+        out().print(printsJson() ? "" : text(fields));
+        return ExitCodes.NORMAL;
+    }
+
+    private String fetch() {
+        URL page;
+        try {
+            String place = server.startsWith(SECURE) ? server : "http://" + server;
+            page = new URL(place + commands + "/top?count=" + count);
+        } catch (MalformedURLException wrong) {
+            throw invalid(server + " is no HOST:PORT: " + wrong.getMessage());
+        }
+        try {
+            HttpURLConnection connection = (HttpURLConnection) page.openConnection();
+            if (connection instanceof HttpsURLConnection secure) {
+                protect(secure);
+            }
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
+            boolean answered = connection.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST;
+            try (InputStream body = answered ? connection.getInputStream() : connection.getErrorStream()) {
+                return body == null ? "" : new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
+            }
+        } catch (IOException silent) {
+            String asClientPort = server.startsWith(SECURE)
+                    ? ""
+                    : "As a client address, " + server + " failed: " + clientPortProblem + "." + System.lineSeparator();
+            throw new ToolException(asClientPort + page + " does not respond (" + reason(silent)
+                    + "). The admin commands use a separate port (admin.serverPort, default 8080), which is reachable only"
+                    + " from the server's machine unless admin.serverAddress is set. "
+                    + (server.startsWith(SECURE)
+                            ? "TLS requires admin.portUnification or admin.forceHttps."
+                            : "If admin.forceHttps is enabled, use " + SECURE + server + "."));
+        }
+    }
+
+    /**
+     * Describes a failed request. Uses the TLS classes only for HTTPS, because the TLS module may be absent when HTTPS
+     * is not used.
+     */
+    private String reason(IOException silent) {
+        return server.startsWith(SECURE) ? SecureSockets.reason(silent) : String.valueOf(silent.getMessage());
+    }
+
+    private void protect(HttpsURLConnection connection) {
+        try {
+            SecureSockets sockets = SecureSockets.of(clientProperties());
+            connection.setSSLSocketFactory(sockets);
+            if (!sockets.checksNames()) {
+                connection.setHostnameVerifier((host, session) -> true);
+            }
+        } catch (IllegalArgumentException wrong) {
+            throw invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private Map<?, ?> read(String answer) {
+        Object value;
+        try {
+            value = JsonReader.read(answer);
+        } catch (IllegalArgumentException noJson) {
+            value = null;
+        }
+        if (!(value instanceof Map<?, ?> fields)) {
+            throw new ToolException(server + " serves no admin commands at that URL");
+        }
+        if (fields.get("error") != null) {
+            throw new ToolException(server + ": " + fields.get("error"));
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,104 @@
+package io.zookit.cli.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.config.Config;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.TypeConversionException;
+
+class UpgradeStepsTest {
+    private final UpgradeSteps steps = UpgradeSteps.load();
+
+    private String report(int oldBuild, String lines, Map<String, String> properties) {
+        StringWriter text = new StringWriter();
+        Config config = Config.parse("zoo.cfg", "dataDir=data\nclientPort=2181\n" + lines, properties);
+        steps.print(oldBuild, config, new PrintWriter(text));
+        return text.toString();
+    }
+
+    @Test
+    void onlyTheStepsOfNewerBuildsAreReported() {
+        for (int old = 1; old <= 4; old++) {
+            String report = report(old, "", Map.of());
+            for (int build = 2; build <= 4; build++) {
+                assertEquals(build > old, report.contains("UPGRADE build " + build + ","), report);
+            }
+            assertFalse(report.contains("`") || report.contains("]("), report);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "skipACL=true, skipACL",
+        "jvm.pause.monitor=true, jvm.pause.monitor",
+        "consensus.zab.tcpKeepAlive=true, consensus.zab.tcpKeepAlive",
+        "initLimit=5 syncLimit=2 server.1=a:1:2 server.2=b:1:2 server.3=c:1:2, ensembles"
+    })
+    void aConditionalStepNeedsItsSetting(String lines, String subject) {
+        assertFalse(report(1, "", Map.of()).contains(", " + subject + ": "));
+        assertTrue(report(1, lines.replace(' ', '\n'), Map.of()).contains(", " + subject + ": "));
+    }
+
+    @Test
+    void aSystemPropertyIsASettingToo() {
+        assertTrue(report(3, "", Map.of("zookeeper.skipACL", "yes")).contains("build 4, skipACL: "));
+    }
+
+    @Test
+    void everyStepNamesAnAudienceOrDocumentedKeys() throws IOException {
+        Set<String> audiences = Set.of("servers", "ensembles", "scripts", "containers", "applications", "plugins");
+        String reference = Files.readString(Path.of("../../../docs/configuration.md"));
+        for (UpgradeSteps.Step step : steps.steps()) {
+            assertEquals(step.keys().isEmpty(), audiences.contains(step.scope()), step::toString);
+            for (String key : step.keys()) {
+                // The reference omits the deprecated prefix of management plugins.
+                String start = key.replace("metrics.", "management.").replace("*", "");
+                assertTrue(reference.contains("`" + start), key);
+            }
+        }
+    }
+
+    @Test
+    void theServerRecordsTheNewestBuild() throws IOException {
+        Path file = Path.of("../../core/server/src/main/resources/io/zookit/server/revision.properties");
+        assertTrue(Files.readAllLines(file).contains("build=" + steps.currentBuild()));
+    }
+
+    @Test
+    void buildsWithoutANumberAreRecognizedByTheirJars(@TempDir Path home) throws IOException {
+        Path lib = Files.createDirectory(home.resolve("lib"));
+        int build = 0;
+        for (String module : List.of("server", "client", "status")) {
+            new ZipOutputStream(Files.newOutputStream(lib.resolve("zookit-" + module + "-1.0.0-SNAPSHOT.jar"))).close();
+            assertEquals(++build, new BuildNumber().convert(home.toString()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "550ac27, 1", "8E8A143, 2", "9e86e2ca, 3", "7470459, 4"})
+    void aBuildIsNamedByNumberOrCommit(String argument, int build) throws IOException {
+        assertEquals(build, new BuildNumber().convert(argument));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "9999", "1.0.0-SNAPSHOT", "1234567", "src"})
+    void anUnknownBuildIsRejected(String argument) {
+        assertThrows(TypeConversionException.class, () -> new BuildNumber().convert(argument));
+    }
+}

@@ -1,0 +1,199 @@
+package io.zookit.cli.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.TestTools;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.config.CheckConfigCommand;
+import io.zookit.kernel.Plugins;
+import io.zookit.kernel.Surroundings;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.spi.storage.Storage;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.TxnCodec;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Data that goes from one storage to another and back within the directory of one server: only the newest is ever served. */
+final class StoragesOfOneServerTest {
+    private static final long MINUTE = 60_000;
+
+    @TempDir
+    Path directory = Path.of("");
+
+    private final ToolContext tools = TestTools.context();
+
+    private String file = "";
+
+    private String place(String storage) {
+        return storage + ":" + directory.resolve(file);
+    }
+
+    private String run(int exitCode, String... arguments) {
+        StringWriter text = new StringWriter();
+        CommandLine line = TestTools.commandLine(Map.of());
+        line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
+        assertEquals(exitCode, line.execute(arguments), text.toString());
+        return text.toString();
+    }
+
+    /** What a server does while it has the storage. */
+    private void serve(String storage, long first, long last, long atMillis) {
+        try (Storage open = Plugins.loadStorage(
+                DataLocation.parse(place(storage), tools).config(),
+                tools.pluginSource(),
+                Surroundings.ofMachine("test"))) {
+            open.open();
+            for (long zxid = first; zxid <= last; zxid++) {
+                TxnHeader header = new TxnHeader(zxid, 1, zxid, atMillis);
+                JuteWriter record = new JuteWriter(100);
+                TxnCodec.write(record, header, new Txn.CreateSession(10_000), null);
+                open.log().append(zxid, record.toByteArray());
+                open.log().sync();
+            }
+        }
+    }
+
+    /** What a start with this storage says: empty when it is the newest. */
+    private List<String> refusals(String storage) {
+        DataLocation place = DataLocation.parse(place(storage), tools);
+        try (DataLocation.Opened opened = place.open(tools)) {
+            return CheckConfigCommand.newerData(place, opened.storage(), tools);
+        }
+    }
+
+    private void assertOnlyServedBy(String newest, String older) {
+        assertEquals(List.of(), refusals(newest));
+        List<String> refusals = refusals(older);
+        assertEquals(1, refusals.size(), refusals::toString);
+        String text = refusals.get(0);
+        assertTrue(text.contains("plugin.storage=" + newest), text);
+        assertTrue(text.contains("convert --set-aside " + place(newest) + " " + place(older)), text);
+        assertTrue(text.contains("to another directory"), text);
+    }
+
+    private List<String> folders() throws IOException {
+        try (Stream<Path> folders = Files.list(directory)) {
+            return folders.map(folder -> folder.getFileName().toString())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Test
+    void aConversionGivesTheDataAwayAtOnce() {
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        assertOnlyServedBy("mapdb", "files");
+        serve("mapdb", 6, 9, 2 * MINUTE);
+        assertOnlyServedBy("mapdb", "files");
+    }
+
+    @Test
+    void convertsInBothDirectionsTwice() throws IOException {
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        serve("mapdb", 6, 9, 2 * MINUTE);
+        assertTrue(run(3, "convert", place("mapdb"), place("files")).contains("--set-aside"));
+        for (long last = 9; last < 17; last += 8) {
+            run(0, "convert", "--set-aside", place("mapdb"), place("files"));
+            serve("files", last + 1, last + 4, last * MINUTE);
+            assertOnlyServedBy("files", "mapdb");
+            run(0, "convert", "--set-aside", place("files"), place("mapdb"));
+            serve("mapdb", last + 5, last + 8, last * MINUTE);
+            assertOnlyServedBy("mapdb", "files");
+        }
+        List<String> folders = folders();
+        assertEquals(4, folders.size(), "two are served in turn, and two were set aside: " + folders);
+        assertTrue(folders.containsAll(List.of("mapdb-1", "version-2")), folders::toString);
+    }
+
+    /** Reason: each has what the other lacks, and only people know which of them counts. */
+    @Test
+    void storagesThatBothWentOnAreBothRefused() {
+        serve("files", 1, 20, 10 * MINUTE);
+        serve("mapdb", 1, 15, 60 * MINUTE);
+        assertEquals(1, refusals("files").size());
+        assertEquals(1, refusals("mapdb").size());
+    }
+
+    @Test
+    void laterAcceptedEpochInTheOtherStorageBlocksStartup() {
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        try (DataLocation.Opened opened =
+                DataLocation.parse(place("files"), tools).open(tools)) {
+            opened.storage().values().put("acceptedEpoch", "7".getBytes(StandardCharsets.US_ASCII));
+        }
+        assertEquals(1, refusals("mapdb").size());
+    }
+
+    /** Reason: it is needed no more. */
+    @Test
+    void damagedOlderDataDoesNotStopTheNewer() throws IOException {
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        serve("mapdb", 6, 9, 2 * MINUTE);
+        Path log = directory.resolve("version-2/log.1");
+        byte[] bytes = Files.readAllBytes(log);
+        bytes[40] ^= 0x55;
+        Files.write(log, bytes);
+        assertEquals(List.of(), refusals("mapdb"));
+    }
+
+    @Test
+    void failedConversionRestoresTheOldData() throws IOException {
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        List<String> before = folders();
+        Path snapshots = directory.resolve("version-2");
+        byte[] bytes = Files.readAllBytes(snapshots.resolve("log.1"));
+        bytes[40] ^= 0x55;
+        Files.write(snapshots.resolve("log.1"), bytes);
+        run(3, "convert", "--set-aside", place("files"), place("mapdb"));
+        assertEquals(before, folders());
+    }
+
+    @Test
+    void unreadableDirectoryIsNotTreatedAsData() throws IOException {
+        Path lost = Files.createDirectory(directory.resolve("lost+found"));
+        Files.writeString(lost.resolve("log.ff"), "x");
+        // Root reads it all the same, and finds the name of no storage.
+        assertTrue(lost.toFile().setReadable(false, false) && lost.toFile().setExecutable(false, false));
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        assertEquals(List.of(), refusals("mapdb"));
+        assertTrue(lost.toFile().setReadable(true, true) && lost.toFile().setExecutable(true, true));
+    }
+
+    @Test
+    void aConfigurationFileSuppliesTheLogDirectoryOfBothStorages() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
+        Path log = Files.createDirectory(directory.resolve("log"));
+        file = "zoo.cfg";
+        Files.write(directory.resolve(file), List.of("dataDir=" + data, "dataLogDir=" + log, "clientPort=0"));
+        serve("files", 1, 5, MINUTE);
+        run(0, "convert", place("files"), place("mapdb"));
+        serve("mapdb", 6, 9, 2 * MINUTE);
+
+        String refusal = run(3, "convert", "--set-aside", "mapdb:" + data, "files:" + data);
+        assertTrue(refusal.contains("Specify mapdb:PATH/zoo.cfg"), refusal);
+        assertTrue(
+                run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("9 sessions"));
+        assertTrue(Files.notExists(log.resolve("version-2/log.1")), "the outdated log is set aside");
+        assertEquals(List.of(), refusals("files"));
+    }
+}

@@ -1,0 +1,108 @@
+package io.zookit.cli.monitor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.TestTools;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.wire.JsonReader;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class TopCommandTest {
+
+    /** With and without TLS in front, the port may want the other one. */
+    @Test
+    void closedConnectionSuggestsSwitchingTheTlsScheme() throws Exception {
+        ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        Thread hangingUp = new Thread(() -> hangUp(port));
+        hangingUp.start();
+        try (port) {
+            String server = "127.0.0.1:" + port.getLocalPort();
+            String plain = refusal(server);
+            assertTrue(plain.contains("admin.forceHttps is enabled, use https://" + server), plain);
+            String secure = refusal("https://" + server);
+            assertTrue(secure.contains("TLS requires admin.portUnification or admin.forceHttps"), secure);
+        }
+        hangingUp.join();
+    }
+
+    @Test
+    void anErrorIsAFailureInJsonToo() throws Exception {
+        String answer = "{\"command\":\"top\",\"error\":\"not serving\"}";
+        try (ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            FutureTask<Boolean> admin = new FutureTask<>(() -> answer(port, answer));
+            new Thread(admin).start();
+            StringWriter out = new StringWriter();
+            StringWriter err = new StringWriter();
+            CommandLine line = TestTools.commandLine(Map.of());
+            line.setOut(new PrintWriter(out));
+            line.setErr(new PrintWriter(err));
+            String server = "127.0.0.1:" + port.getLocalPort();
+            assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", "--json", server));
+            assertEquals(answer, out.toString().strip());
+            assertEquals(server + ": not serving", err.toString().strip());
+            assertTrue(admin.get());
+        }
+    }
+
+    /** Rejects the probe for a client port, and answers one request. */
+    private static boolean answer(ServerSocket port, String body) throws IOException {
+        port.accept().close();
+        try (Socket client = port.accept()) {
+            BufferedReader request =
+                    new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
+            boolean isTopRequest = request.readLine().startsWith("GET /commands/top?");
+            while (!request.readLine().isEmpty()) {
+                // The headers do not matter.
+            }
+            String head = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n\r\n";
+            client.getOutputStream().write((head + body).getBytes(StandardCharsets.US_ASCII));
+            return isTopRequest;
+        }
+    }
+
+    private static void hangUp(ServerSocket port) {
+        while (!port.isClosed()) {
+            try (Socket client = port.accept()) {
+                client.shutdownOutput();
+            } catch (IOException gone) {
+                // The client or the port, about which the loop asks.
+                continue;
+            }
+        }
+    }
+
+    private static String refusal(String server) {
+        StringWriter text = new StringWriter();
+        CommandLine line = TestTools.commandLine(Map.of());
+        line.setErr(new PrintWriter(text));
+        assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", server), text.toString());
+        return text.toString();
+    }
+
+    @Test
+    void eachListIsATable() {
+        Map<?, ?> answer = (Map<?, ?>) JsonReader.read("""
+                {"seconds": 61, "paths_by_watches": [{"name": "/a", "value": 1200}, {"name": "/\\u001b[2J", "value": 0.3}],
+                 "users_by_watches": [], "command": "top", "error": null}""");
+        assertEquals("""
+                zoo1:8080, requests of the last 61 seconds
+
+                paths by watches
+                         1,200  /a
+                           0.3  /\\u001b[2J
+                """, TopText.of("zoo1:8080", answer));
+    }
+}
