@@ -1,5 +1,6 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.disk.log.LogFiles;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -8,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The metadata that readers need for one log file: its path, header, index and readable length. Thread-safe. */
-final class LogSegment {
+final class LogSegment implements LogFiles.Metadata {
     private final Path path;
     private final long firstZxid;
     private final @Nullable SegmentHeader header;
@@ -39,7 +40,8 @@ final class LogSegment {
         this.damage = damage;
     }
 
-    Path path() {
+    @Override
+    public Path path() {
         return path;
     }
 
@@ -83,7 +85,8 @@ final class LogSegment {
         unverified = value;
     }
 
-    long firstZxid() {
+    @Override
+    public long firstZxid() {
         return firstZxid;
     }
 

@@ -3,6 +3,8 @@ package io.zookit.storage.mapdb;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.LogPlace;
 import io.zookit.disk.RetiredLog;
+import io.zookit.disk.log.LogFailure;
+import io.zookit.disk.log.LogFiles;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -12,8 +14,6 @@ import io.zookit.spi.storage.TransactionLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,13 +52,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private final RetiredLog retired;
     private final FrameBuilder frame = new FrameBuilder();
     private final LogGrowthRate pace = new LogGrowthRate();
-
-    /** Immutable list, oldest first. Replaced under {@link #listLock} and read by any thread. */
-    private volatile List<LogSegment> segments;
-
-    private final Object listLock = new Object();
-    /** Serializes purges and truncations, which delete files at opposite ends of the log. */
-    private final Object deleteLock = new Object();
+    private final LogFiles<LogSegment> segments;
+    private final LogFailure failure;
 
     /** Written by the log thread and read by any thread. */
     private volatile long lastZxid;
@@ -71,7 +66,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private boolean gapAhead;
     // Set if the log has changed since it was opened, so that close() must seal it with an empty frame.
     private boolean needsSeal;
-    private @Nullable StorageException failure;
 
     /**
      * Creates the log from the result of recovery.
@@ -106,7 +100,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.snapshotGap = snapshotGap;
         this.place = place;
         this.retired = retired;
-        this.segments = found.segments();
+        this.segments = new LogFiles<>(disk, retired, found.segments());
+        this.failure = new LogFailure(directory);
         this.tail = found.tail();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
@@ -121,8 +116,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public long firstZxid() {
-        List<LogSegment> all = segments;
-        return all.isEmpty() ? 0 : all.get(0).firstZxid();
+        return segments.firstZxid();
     }
 
     @Override
@@ -136,12 +130,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         // after the gap is stored first, and the record is logged afterwards. If a crash came in between, the stored
         // zxid exceeds lastZxid and may have overwritten the stored end of an older gap. The log is then known to be
         // contiguous only from its last record.
-        return Math.max(SegmentGaps.unbrokenFrom(disk, segments, lastZxid), Math.min(snapshotGap.end(), lastZxid));
+        return Math.max(
+                SegmentGaps.unbrokenFrom(disk, segments.all(), lastZxid), Math.min(snapshotGap.end(), lastZxid));
     }
 
     @Override
     public long precedingZxid() {
-        List<LogSegment> all = segments;
+        List<LogSegment> all = segments.all();
         return all.isEmpty() ? 0 : all.get(0).previousZxid();
     }
 
@@ -152,7 +147,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void append(long zxid, byte[] bytes, int offset, int length) {
-        requireUsable();
+        failure.requireNone();
         long last = frame.isEmpty() ? chainZxid : frame.lastZxid();
         if (zxid <= last) {
             throw new IllegalStateException(
@@ -169,7 +164,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void sync() {
-        requireUsable();
+        failure.requireNone();
         if (frame.isEmpty()) {
             return;
         }
@@ -182,7 +177,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             }
             publish(target);
         } catch (RuntimeException e) {
-            throw fail(e);
+            throw failure.record(e);
         }
         lookAhead();
     }
@@ -203,13 +198,9 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private void publish(SegmentTail target) {
         target.publish();
-        List<LogSegment> all = segments;
+        List<LogSegment> all = segments.all();
         if (all.isEmpty() || all.get(all.size() - 1) != target.segment()) {
-            synchronized (listLock) {
-                List<LogSegment> longer = new ArrayList<>(segments);
-                longer.add(target.segment());
-                segments = List.copyOf(longer);
-            }
+            segments.add(target.segment());
             if (all.isEmpty()) {
                 place.begins();
             }
@@ -252,7 +243,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         SpareFile spare = spares.take(SegmentHeader.BYTES + (long) paddedLength);
         DiskVolume volume = spare.volume();
         try {
-            List<LogSegment> all = segments;
+            List<LogSegment> all = segments.all();
             long previousSegment = all.isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
             SegmentHeader header = new SegmentHeader(
                     salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, spare.filledBytes());
@@ -301,107 +292,59 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     @Override
     public LogReader read(long afterZxid) {
-        return new SegmentedLogReader(disk, () -> segments, this::forget, afterZxid);
-    }
-
-    /**
-     * Removes a segment whose file no longer exists, and all older segments, from the list. Called when another process
-     * has purged the log.
-     */
-    private void forget(LogSegment gone) {
-        synchronized (listLock) {
-            segments = segments.stream()
-                    .filter(segment -> segment.firstZxid() > gone.firstZxid())
-                    .toList();
-        }
+        return new SegmentedLogReader(disk, segments::all, segments::forget, afterZxid);
     }
 
     @Override
     public void purgeBefore(long zxid) {
-        synchronized (deleteLock) {
-            retired.purgeBefore(zxid);
-            LogSegment oldest;
-            while ((oldest = takeOldestBefore(zxid)) != null) {
-                try {
-                    recovery.removeSegment(oldest.path());
-                } catch (StorageException e) {
-                    // Keep the segment so that the next purge retries it. Skipping it would leave a gap in the log.
-                    putBack(oldest);
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private @Nullable LogSegment takeOldestBefore(long zxid) {
-        synchronized (listLock) {
-            List<LogSegment> all = segments;
-            if (all.size() < 2 || all.get(1).firstZxid() > zxid) {
-                return null;
-            }
-            segments = List.copyOf(all.subList(1, all.size()));
-            return all.get(0);
-        }
-    }
-
-    private void putBack(LogSegment oldest) {
-        synchronized (listLock) {
-            List<LogSegment> all = new ArrayList<>(segments);
-            all.add(0, oldest);
-            segments = List.copyOf(all);
-        }
+        segments.purgeBefore(zxid);
     }
 
     @Override
     public void truncateAfter(long zxid) {
-        requireUsable();
+        failure.requireNone();
         Check.state(frame.isEmpty(), "the log must be synced before truncation");
         if (zxid == lastZxid) {
             chainZxid = zxid;
+        } else {
+            segments.withoutPurge(() -> truncate(zxid));
+        }
+    }
+
+    private void truncate(long zxid) {
+        List<LogSegment> all = segments.all();
+        LogTruncation truncation = new LogTruncation(disk, spares, recovery, salts);
+        int keptCount;
+        try {
+            keptCount = keptSegments(all, zxid, truncation);
+        } catch (StorageException failed) {
+            if (!retired.canReplaceLog(zxid, failed)) {
+                throw failed;
+            }
+            retire(zxid, zxid);
             return;
         }
-        synchronized (deleteLock) {
-            List<LogSegment> all = segments;
-            LogTruncation truncation = new LogTruncation(disk, spares, recovery, salts);
-            int keptCount;
-            try {
-                keptCount = keptSegments(all, zxid, truncation);
-            } catch (StorageException failed) {
-                if (!retired.canReplaceLog(zxid, failed)) {
-                    throw failed;
-                }
-                retire(zxid, zxid);
-                return;
-            }
-            try {
-                cut(all, keptCount, zxid, truncation);
-            } catch (RuntimeException e) {
-                throw fail(e);
-            }
+        try {
+            removeAfter(all, keptCount, zxid, truncation);
+        } catch (RuntimeException e) {
+            throw failure.record(e);
         }
     }
 
     @Override
     public void retire(long committedZxid, long snapshotZxid) {
-        requireUsable();
+        failure.requireNone();
         Check.state(frame.isEmpty(), "the log must be synced before it is retired");
         if (lastZxid == 0) {
             return;
         }
-        synchronized (deleteLock) {
-            try {
-                finishTail();
-                place.ends();
-                NavigableMap<Long, Path> files = new TreeMap<>();
-                synchronized (listLock) {
-                    segments.forEach(segment -> files.put(segment.firstZxid(), segment.path()));
-                    segments = List.of();
-                }
-                retired.retire(files, committedZxid, snapshotZxid, removed -> {});
-                endAt(List.of(), 0);
-            } catch (RuntimeException e) {
-                throw fail(e);
-            }
+        try {
+            finishTail();
+            place.ends();
+            segments.retire(committedZxid, snapshotZxid);
+            endAt(0);
+        } catch (RuntimeException e) {
+            throw failure.record(e);
         }
     }
 
@@ -427,15 +370,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         return kept;
     }
 
-    private void cut(List<LogSegment> all, int keptCount, long zxid, LogTruncation truncation) {
+    private void removeAfter(List<LogSegment> all, int keptCount, long zxid, LogTruncation truncation) {
         closeTail();
         if (keptCount == 0) {
             place.ends();
         }
         List<LogSegment> kept = new ArrayList<>(all.subList(0, keptCount));
-        synchronized (listLock) {
-            segments = List.copyOf(kept);
-        }
+        segments.replace(kept);
         for (int i = all.size() - 1; i >= keptCount; i--) {
             recovery.removeSegment(all.get(i).path());
         }
@@ -457,34 +398,15 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                         null);
             }
         }
-        endAt(kept, zxid);
+        segments.replace(kept);
+        endAt(zxid);
     }
 
-    private void endAt(List<LogSegment> kept, long zxid) {
-        synchronized (listLock) {
-            segments = List.copyOf(kept);
-        }
+    private void endAt(long zxid) {
         snapshotGap.truncated(zxid);
-        lastZxid = kept.isEmpty() ? 0 : zxid;
+        lastZxid = segments.isEmpty() ? 0 : zxid;
         chainZxid = zxid;
         needsSeal = true;
-    }
-
-    private void requireUsable() {
-        StorageException before = failure;
-        if (before != null) {
-            throw new StorageException(
-                    "the log in " + directory + " rejects writes after an earlier failure: " + before.getMessage(),
-                    before);
-        }
-    }
-
-    private StorageException fail(RuntimeException cause) {
-        StorageException reported = cause instanceof StorageException known
-                ? known
-                : new StorageException("the log in " + directory + " failed: " + cause, cause);
-        failure = reported;
-        return reported;
     }
 
     /**
@@ -496,7 +418,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         try {
             SegmentTail current = tail;
             frame.clear(current == null ? 0 : current.end());
-            if (current != null && failure == null && needsSeal && current.hasRoomFor(frame.paddedLength())) {
+            if (current != null && !failure.hasOccurred() && needsSeal && current.hasRoomFor(frame.paddedLength())) {
                 current.force();
                 current.write(frame, chainZxid);
                 current.force();
