@@ -7,6 +7,8 @@ import io.zookit.disk.LogPlace;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
 import io.zookit.disk.SnapshotsOnDisk;
+import io.zookit.disk.log.LogFailure;
+import io.zookit.disk.log.LogFiles;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -20,12 +22,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +36,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>A file gets its final name only after its header and first entries are synced.
  *   <li>The previous file is finished and synced before the new file gets its final name.
  *   <li>Files are deleted one at a time, and each deletion is durable before the next starts.
+ *   <li>After a failed write, fsync, truncation or retirement, all further writes are rejected.
  * </ul>
  */
 final class FileLog implements TransactionLog, AutoCloseable {
 
     private static final long NOT_KNOWN = -1;
+    private static final String TRUNCATE = "truncate the log in";
 
     private final DiskCalls disk;
     private final Path directory;
@@ -54,10 +53,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private final SnapshotStore snapshots;
     private final LogPlace place;
     private final MissingRecords missing;
-    private final LogFiles files;
+    private final LogFiles<LogFile> files;
     private final RetiredLog retired;
-    /** Serializes purges and truncations, which delete files at opposite ends of the log. Writes never take it. */
-    private final Object deleteLock = new Object();
+    private final LogFailure failure;
 
     private volatile long lastZxid;
     private volatile long unbrokenFrom = NOT_KNOWN;
@@ -69,7 +67,6 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private boolean rollAfterPending;
     // Set if the first record of the next file might not directly follow the last record.
     private boolean gapPossible;
-    private boolean failed;
 
     /**
      * Creates the log from the result of recovery.
@@ -94,13 +91,14 @@ final class FileLog implements TransactionLog, AutoCloseable {
         this.options = options;
         this.clock = clock;
         this.beforeFirstEntry = beforeFirstEntry;
-        this.files = new LogFiles(found.files());
         this.lastZxid = found.lastZxid();
         this.lastAppended = lastZxid;
         this.links = links;
         this.snapshots = snapshots;
         this.place = place;
         this.retired = new RetiredLog(disk, directory, snapshots);
+        this.files = new LogFiles<>(disk, retired, found.files());
+        this.failure = new LogFailure(directory);
         this.missing = new MissingRecords(links, snapshots);
         if (found.files().isEmpty()) {
             place.ends();
@@ -111,8 +109,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public long firstZxid() {
-        List<LogFile> current = files.all();
-        return current.isEmpty() ? 0 : current.get(0).firstZxid();
+        return files.firstZxid();
     }
 
     @Override
@@ -151,7 +148,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void append(long zxid, byte[] record) {
-        requireSound();
+        failure.requireNone();
         Check.state(
                 zxid > lastAppended, "zxids must increase: " + Zxid.text(zxid) + " after " + Zxid.text(lastAppended));
         Check.state(
@@ -181,28 +178,29 @@ final class FileLog implements TransactionLog, AutoCloseable {
         return !zxids.isEmpty() && zxids.get(0) > lastAppended;
     }
 
-    private void requireSound() {
-        if (failed) {
-            throw new StorageException(
-                    "an earlier write to the log in " + directory + " has failed; restart the server", null);
+    /** An operation that changes the files. */
+    private interface Modification {
+        void run() throws IOException;
+    }
+
+    /** Runs a modification. If it fails in any way, the log rejects all further writes. */
+    private void modify(String attempt, Modification modification) {
+        try {
+            modification.run();
+        } catch (IOException e) {
+            throw failure.record(DiskFailure.of(attempt, directory, e));
+        } catch (RuntimeException e) {
+            throw failure.record(e);
         }
     }
 
     @Override
     public void sync() {
-        requireSound();
+        failure.requireNone();
         if (pending.isEmpty()) {
             return;
         }
-        try {
-            write(pending.parts());
-        } catch (IOException e) {
-            failed = true;
-            throw DiskFailure.of("write the log in", directory, e);
-        } catch (StorageException e) {
-            failed = true;
-            throw e;
-        }
+        modify("write the log in", () -> write(pending.parts()));
         lastZxid = lastAppended;
         pending.clear();
         rollBeforePending = rollAfterPending;
@@ -218,7 +216,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
             current.add(entries, lastAppended);
             return;
         }
-        boolean isFirst = files.all().isEmpty();
+        boolean isFirst = files.isEmpty();
         if (isFirst) {
             beforeFirstEntry.run();
         } else if (gapPossible || !Zxid.follows(pendingFirst, lastZxid)) {
@@ -256,76 +254,58 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void truncateAfter(long zxid) {
-        requireSound();
+        failure.requireNone();
         Check.state(pending.isEmpty(), "the log must be synced before truncation");
         if (zxid != lastZxid) {
-            shorten(() -> cut(zxid));
+            modify(TRUNCATE, this::finishFile);
+            files.withoutPurge(() -> truncate(zxid));
         }
     }
 
     @Override
     public void retire(long committedZxid, long snapshotZxid) {
-        requireSound();
+        failure.requireNone();
         Check.state(pending.isEmpty(), "the log must be synced before it is retired");
         if (lastZxid != 0) {
-            shorten(() -> retireFiles(committedZxid, snapshotZxid));
+            modify(TRUNCATE, () -> {
+                finishFile();
+                place.ends();
+                files.retire(committedZxid, snapshotZxid);
+            });
+            endAt(0);
         }
     }
 
-    private void retireFiles(long committedZxid, long snapshotZxid) {
-        place.ends();
-        Map<Long, LogFile> all = new HashMap<>();
-        NavigableMap<Long, Path> paths = new TreeMap<>();
-        for (LogFile file : files.all()) {
-            all.put(file.firstZxid(), file);
-            paths.put(file.firstZxid(), file.path());
-        }
-        retired.retire(
-                paths, committedZxid, snapshotZxid, first -> files.remove(Objects.requireNonNull(all.get(first))));
-        lastZxid = 0;
+    private void endAt(long zxid) {
+        lastZxid = zxid;
+        lastAppended = zxid;
+        unbrokenFrom = NOT_KNOWN;
+        gapPossible = false;
     }
 
-    /** Removes records from the end of the log. */
-    private interface Removal {
-        void run() throws IOException;
-    }
-
-    private void shorten(Removal removal) {
-        try {
-            finishFile();
-            synchronized (deleteLock) {
-                removal.run();
-            }
-            unbrokenFrom = NOT_KNOWN;
-            gapPossible = false;
-            lastAppended = lastZxid;
-        } catch (IOException e) {
-            failed = true;
-            throw DiskFailure.of("truncate the log in", directory, e);
-        }
-    }
-
-    private void cut(long zxid) throws IOException {
+    private void truncate(long zxid) {
         List<LogFile> all = files.all();
         if (zxid == 0) {
-            place.ends();
-            deleteFrom(all, 0);
-            lastZxid = 0;
+            modify(TRUNCATE, () -> {
+                place.ends();
+                deleteFrom(all, 0);
+            });
+            endAt(0);
             return;
         }
-        int index = -1;
-        while (index + 1 < all.size() && all.get(index + 1).firstZxid() <= zxid) {
-            index++;
-        }
+        int keptCount =
+                (int) all.stream().filter(file -> file.firstZxid() <= zxid).count();
         long end;
         try {
-            end = index < 0 ? -1 : endToKeep(all.get(index), zxid);
+            end = keptCount == 0 ? -1 : endToKeep(all.get(keptCount - 1), zxid);
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             if (!retired.canReplaceLog(zxid, corrupt)) {
                 throw corrupt;
             }
-            retireFiles(zxid, zxid);
+            retire(zxid, zxid);
             return;
+        } catch (IOException e) {
+            throw failure.record(DiskFailure.of(TRUNCATE, directory, e));
         }
         if (end < 0) {
             throw new StorageException(
@@ -334,8 +314,14 @@ final class FileLog implements TransactionLog, AutoCloseable {
                             + " does not contain that transaction. Nothing was changed",
                     null);
         }
-        deleteFrom(all, index + 1);
-        LogFile last = all.get(index);
+        modify(TRUNCATE, () -> {
+            deleteFrom(all, keptCount);
+            truncateFile(all.get(keptCount - 1), zxid, end);
+        });
+        endAt(zxid);
+    }
+
+    private void truncateFile(LogFile last, long zxid, long end) throws IOException {
         try (DiskFile file = disk.open(last.path(), DiskCalls.Access.WRITE)) {
             // The header of a file that Apache ZooKeeper created does not record how far the file is synced. Do not add
             // that offset.
@@ -343,7 +329,6 @@ final class FileLog implements TransactionLog, AutoCloseable {
         }
         last.endsAt(end);
         Check.state(endOf(last, zxid) == end, "the log does not end with " + Zxid.text(zxid) + " after truncation");
-        lastZxid = zxid;
     }
 
     /** Like {@link #endOf}, but throws {@link CorruptStorageException} if damage is the reason why there is no such entry. */
@@ -402,25 +387,13 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void purgeBefore(long zxid) {
-        synchronized (deleteLock) {
-            retired.purgeBefore(zxid);
-            LogFile oldest;
-            while ((oldest = files.takeOldestBefore(zxid)) != null) {
-                try {
-                    PurgedFiles.delete(disk, oldest.path());
-                } catch (StorageException e) {
-                    // Keep the file so that the next purge retries it. Skipping it would leave a gap in the log.
-                    files.putBack(oldest);
-                    throw e;
-                }
-            }
-        }
+        files.purgeBefore(zxid);
     }
 
     @Override
     public void close() {
         try {
-            if (failed && writing != null) {
+            if (failure.hasOccurred() && writing != null) {
                 writing.close();
             } else {
                 finishFile();
@@ -428,7 +401,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         } catch (IOException e) {
             throw DiskFailure.of("close the log in", directory, e);
         } finally {
-            failed = true;
+            failure.record(new StorageException("the log is closed", null));
             writing = null;
         }
     }

@@ -1,9 +1,10 @@
 package io.zookit.storage.files;
 
+import io.zookit.disk.log.LogFiles;
 import java.nio.file.Path;
 
 /** The metadata that readers need for one log file: its path, first zxid, end offset and index. */
-final class LogFile {
+final class LogFile implements LogFiles.Metadata {
     private static final long NOT_KNOWN = -1;
 
     private final Path path;
@@ -28,12 +29,14 @@ final class LogFile {
         return new LogFile(path, firstZxid, end);
     }
 
-    Path path() {
+    @Override
+    public Path path() {
         return path;
     }
 
     /** Returns the zxid in the file name, which is the zxid of the first entry. */
-    long firstZxid() {
+    @Override
+    public long firstZxid() {
         return firstZxid;
     }
 
