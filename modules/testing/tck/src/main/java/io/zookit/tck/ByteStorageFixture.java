@@ -60,6 +60,11 @@ final class ByteStorageFixture implements StorageFixture {
     }
 
     @Override
+    public void resumeWrites() {
+        faults.resumeWrites();
+    }
+
+    @Override
     public void damage(byte[] content) {
         damaged.add(content);
     }

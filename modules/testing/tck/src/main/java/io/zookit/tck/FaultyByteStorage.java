@@ -28,6 +28,10 @@ final class FaultyByteStorage implements ByteStorage {
         failing = true;
     }
 
+    void resumeWrites() {
+        failing = false;
+    }
+
     /** Appends the beginning of a write that a power failure has interrupted. */
     void tearLog(Random random) throws Exception {
         String name = lastLogBlob;

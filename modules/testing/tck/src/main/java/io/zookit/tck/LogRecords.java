@@ -82,6 +82,11 @@ final class LogRecords {
 
     void truncateAfter(TransactionLog log, long zxid) {
         log.truncateAfter(zxid);
+        truncatedAfter(zxid);
+    }
+
+    /** Removes the records after a zxid from the model. */
+    void truncatedAfter(long zxid) {
         synced.tailMap(zxid, false).clear();
     }
 

@@ -399,6 +399,34 @@ public abstract class LogStoreContract extends StorageContract {
         assertThrows(StorageException.class, () -> log().truncateAfter(20));
     }
 
+    /** A deletion that is reported as failed may have taken effect. A later record would then follow a gap. */
+    @Test
+    void aFailedTruncationIsFinalUnlessTheLogIsIntact() {
+        needs(StorageCapability.FAIL_WRITES);
+        records.write(log(), 1, 20, 100);
+        log().roll();
+        records.write(log(), 21, 30, 100);
+        // After a restart no file remains to be finished, so the first operation to fail is a deletion.
+        fixture().reopen();
+        fixture().failWrites();
+        assertThrows(StorageException.class, () -> log().truncateAfter(20));
+        fixture().resumeWrites();
+
+        records.truncatedAfter(Math.max(20, log().lastZxid()));
+        boolean rejected = false;
+        try {
+            records.append(log(), records.lastZxid() + 1, 100);
+            records.sync(log());
+        } catch (StorageException failed) {
+            rejected = true;
+        }
+        fixture().reopen();
+        if (rejected) {
+            records.truncateAfter(log(), 20);
+        }
+        records.assertIn(log());
+    }
+
     @Test
     void aDamagedRecordIsNeverServedAndNeverCutAway() {
         needs(StorageCapability.DAMAGE);

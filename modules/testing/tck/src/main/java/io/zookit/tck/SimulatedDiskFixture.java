@@ -53,6 +53,11 @@ public final class SimulatedDiskFixture implements StorageFixture {
     }
 
     @Override
+    public void resumeWrites() {
+        disk.stopFailing();
+    }
+
+    @Override
     public void damage(byte[] content) {
         disk.damage(content);
     }

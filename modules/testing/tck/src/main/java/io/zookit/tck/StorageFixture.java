@@ -1,5 +1,7 @@
 package io.zookit.tck;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import io.zookit.spi.storage.Storage;
 import java.util.EnumSet;
 import java.util.Set;
@@ -34,6 +36,14 @@ public interface StorageFixture extends AutoCloseable {
     /** Makes all further writes and forces fail. */
     default void failWrites() {
         throw new UnsupportedOperationException("capability FAIL_WRITES");
+    }
+
+    /**
+     * Ends the failure caused by {@link #failWrites}, without reopening the storage. By default, the calling test is
+     * skipped.
+     */
+    default void resumeWrites() {
+        abort("the fixture does not implement resumeWrites");
     }
 
     /**

@@ -102,6 +102,11 @@ public final class WrappedStorageFixture implements StorageFixture {
     }
 
     @Override
+    public void resumeWrites() {
+        disk.resumeWrites();
+    }
+
+    @Override
     public void close() {
         disk.close();
     }

@@ -95,6 +95,11 @@ final class ExactStorage implements StorageFixture {
     }
 
     @Override
+    public void resumeWrites() {
+        medium.heal();
+    }
+
+    @Override
     public void damage(byte[] content) {
         if (!log.damage(content) && !snapshots.damage(content) && !values.damage(content)) {
             throw new AssertionError("the bytes to be damaged are not stored");
