@@ -11,7 +11,7 @@ import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -41,7 +41,6 @@ public final class Client implements AutoCloseable {
     /** The version that matches every version. */
     public static final int ANY_VERSION = -1;
 
-    private static final int CREATE_OVERHEAD_BYTES = 256;
     /** The maximum response size. Far above the default znode size limit, to allow for long lists of children. */
     private static final int RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -211,7 +210,7 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<String> create(
             String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
         return create(
-                Requests.creation(mode),
+                RequestEncoder.createOperation(mode),
                 new Change.Create(path, data, mode, acl, ttlMillis),
                 response -> servers.toClient(response.readRequiredString()));
     }
@@ -219,7 +218,7 @@ public final class Client implements AutoCloseable {
     /** Creates a znode and returns its path and stat. Apache ZooKeeper 3.4 does not support this request. */
     public CompletableFuture<Change.Result> createWithStat(
             String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis) {
-        OpCode usual = Requests.creation(mode);
+        OpCode usual = RequestEncoder.createOperation(mode);
         return create(
                 usual == OpCode.CREATE ? OpCode.CREATE2 : usual,
                 new Change.Create(path, data, mode, acl, ttlMillis),
@@ -251,22 +250,20 @@ public final class Client implements AutoCloseable {
 
     private CompletableFuture<String> createAncestor(String serverPath, List<Acl> acl) {
         String path = servers.toClient(serverPath);
-        JuteWriter body = new JuteWriter(CREATE_OVERHEAD_BYTES);
-        Requests.create(body, serverPath, new Change.Create(path, new byte[0], CreateMode.PERSISTENT, acl, 0));
-        return sender.send(OpCode.CREATE, path, body.toByteArray(), response -> path);
+        byte[] body = RequestEncoder.create(serverPath, new byte[0], acl, CreateMode.PERSISTENT, 0);
+        return sender.send(OpCode.CREATE, path, body, response -> path);
     }
 
     private <T> CompletableFuture<T> create(OpCode operation, Change.Create created, Call.Decoder<T> decoder) {
-        byte[] data = created.data();
-        JuteWriter body = new JuteWriter(CREATE_OVERHEAD_BYTES + (data == null ? 0 : data.length));
-        Requests.create(body, sender.toServer(created), created);
-        return sender.send(operation, created.path(), body.toByteArray(), decoder);
+        byte[] body = RequestEncoder.create(
+                sender.toServer(created), created.data(), created.acl(), created.mode(), created.ttlMillis());
+        return sender.send(operation, created.path(), body, decoder);
     }
 
     /** Deletes a znode that has no children, and returns its path. */
     public CompletableFuture<String> delete(String path, int version) {
         return sender.send(
-                OpCode.DELETE, path, Requests.pathAndNumber(sender.toServer(path), version), response -> path);
+                OpCode.DELETE, path, RequestEncoder.pathAndInt(sender.toServer(path), version), response -> path);
     }
 
     /**
@@ -315,12 +312,12 @@ public final class Client implements AutoCloseable {
      * Returns the data and stat of a znode. The watcher is notified when the data is next set or the znode is deleted.
      */
     public CompletableFuture<Data> get(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return sender.read(OpCode.GET_DATA, path, Requests::data, Watches.Kind.DATA, watcher);
+        return sender.read(OpCode.GET_DATA, path, Responses::data, Watches.Kind.DATA, watcher);
     }
 
     /** Returns the children of a znode. The watcher is notified when a child is next created or deleted. */
     public CompletableFuture<Children> children(String path, @Nullable Consumer<WatchEvent> watcher) {
-        return sender.read(OpCode.GET_CHILDREN2, path, Requests::children, Watches.Kind.CHILDREN, watcher);
+        return sender.read(OpCode.GET_CHILDREN2, path, Responses::children, Watches.Kind.CHILDREN, watcher);
     }
 
     /**
@@ -353,23 +350,26 @@ public final class Client implements AutoCloseable {
     /** Sets the data of a znode and returns its new stat. */
     public CompletableFuture<Stat> set(String path, byte @Nullable [] data, int version) {
         return sender.send(
-                OpCode.SET_DATA, path, Requests.setData(sender.toServer(path), data, version), JuteReader::readStat);
+                OpCode.SET_DATA,
+                path,
+                RequestEncoder.setData(sender.toServer(path), data, version),
+                JuteReader::readStat);
     }
 
     /** Returns the ACL of a znode. */
     public CompletableFuture<AccessList> accessList(String path) {
-        return sender.send(OpCode.GET_ACL, path, Requests.path(sender.toServer(path)), Requests::accessList);
+        return sender.send(OpCode.GET_ACL, path, RequestEncoder.path(sender.toServer(path)), Responses::accessList);
     }
 
     /** Sets the ACL of a znode. The version is the expected ACL version. */
     public CompletableFuture<Stat> setAccessList(String path, List<Acl> acl, int version) {
         return sender.send(
-                OpCode.SET_ACL, path, Requests.setAcl(sender.toServer(path), acl, version), JuteReader::readStat);
+                OpCode.SET_ACL, path, RequestEncoder.setAcl(sender.toServer(path), acl, version), JuteReader::readStat);
     }
 
     /** Completes when the connected server has applied everything that was committed before this call. */
     public CompletableFuture<String> sync(String path) {
-        return sender.send(OpCode.SYNC, path, Requests.path(sender.toServer(path)), response -> path);
+        return sender.send(OpCode.SYNC, path, RequestEncoder.path(sender.toServer(path)), response -> path);
     }
 
     /** Returns the paths of this session's ephemeral znodes that start with a prefix. */
@@ -377,7 +377,7 @@ public final class Client implements AutoCloseable {
         return sender.send(
                 OpCode.GET_EPHEMERALS,
                 prefix,
-                Requests.path(sender.toServer(prefix)),
+                RequestEncoder.path(sender.toServer(prefix)),
                 response ->
                         response.readStrings().stream().map(servers::toClient).toList());
     }
@@ -385,12 +385,12 @@ public final class Client implements AutoCloseable {
     /** Returns the number of descendants of a znode. */
     public CompletableFuture<Integer> descendants(String path) {
         return sender.send(
-                OpCode.GET_ALL_CHILDREN_NUMBER, path, Requests.path(sender.toServer(path)), JuteReader::readInt);
+                OpCode.GET_ALL_CHILDREN_NUMBER, path, RequestEncoder.path(sender.toServer(path)), JuteReader::readInt);
     }
 
     /** Returns the identities that the server has authenticated for this client ({@code whoAmI}). */
     public CompletableFuture<List<Id>> identities() {
-        return sender.send(OpCode.WHO_AM_I, "", new byte[0], Requests::identities);
+        return sender.send(OpCode.WHO_AM_I, "", new byte[0], Responses::identities);
     }
 
     /** Adds a persistent watch, which remains until it is removed, and returns its path. The znode need not exist. */
@@ -398,7 +398,7 @@ public final class Client implements AutoCloseable {
         String name = sender.toServer(path);
         Watches.Kind kind = mode == WatchMode.PERSISTENT ? Watches.Kind.PERSISTENT : Watches.Kind.PERSISTENT_RECURSIVE;
         Call<String> call =
-                sender.call(OpCode.ADD_WATCH, path, Requests.pathAndNumber(name, mode.code()), response -> path);
+                sender.call(OpCode.ADD_WATCH, path, RequestEncoder.pathAndInt(name, mode.code()), response -> path);
         call.watching = new Call.WatchRegistration(kind, name, watcher);
         return sender.send(call);
     }
@@ -432,7 +432,7 @@ public final class Client implements AutoCloseable {
         return sender.send(
                 OpCode.CHECK_WATCHES,
                 path,
-                Requests.pathAndNumber(sender.toServer(path), type.code()),
+                RequestEncoder.pathAndInt(sender.toServer(path), type.code()),
                 response -> path);
     }
 
@@ -444,8 +444,8 @@ public final class Client implements AutoCloseable {
      */
     public CompletableFuture<String> removeWatches(String path, WatchType type, boolean evenAlone) {
         String name = sender.toServer(path);
-        Call<String> call =
-                sender.call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), response -> path);
+        Call<String> call = sender.call(
+                OpCode.REMOVE_WATCHES, path, RequestEncoder.pathAndInt(name, type.code()), response -> path);
         call.watchRemoval = new Call.WatchRemoval(type, name, evenAlone);
         return sender.send(call);
     }
@@ -488,7 +488,7 @@ public final class Client implements AutoCloseable {
     public CompletableFuture<Data> reconfigure(
             @Nullable String joining, @Nullable String leaving, @Nullable String members, long version) {
         return sender.send(
-                OpCode.RECONFIG, "", Requests.reconfigure(joining, leaving, members, version), Requests::data);
+                OpCode.RECONFIG, "", RequestEncoder.reconfig(joining, leaving, members, version), Responses::data);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RequestEncoder;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
@@ -366,7 +367,7 @@ final class ClientSession {
             frames.write(
                     KeeperProtocol.IDENTIFY_XID,
                     OpCode.GET_DATA,
-                    Requests.pathAndFlag(KeeperProtocol.VERSION_PATH, false));
+                    RequestEncoder.pathWithoutWatch(KeeperProtocol.VERSION_PATH));
         } else {
             authenticateOrServe(now);
         }

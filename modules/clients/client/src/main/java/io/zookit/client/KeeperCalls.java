@@ -2,6 +2,7 @@ package io.zookit.client;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.RequestEncoder;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ final class KeeperCalls {
         if (znodesMax < 1) {
             throw new IllegalArgumentException("The limit must be positive, not " + znodesMax);
         }
-        byte[] body = Requests.pathAndNumber(sender.toServer(path), znodesMax);
+        byte[] body = RequestEncoder.pathAndInt(sender.toServer(path), znodesMax);
         return removeRecursive(path, body, true);
     }
 
@@ -67,7 +68,7 @@ final class KeeperCalls {
     /** Reads the feature flags of the connected server, and records them for its connection. */
     private CompletableFuture<Integer> readFeatures(String path) {
         Call<Integer> call =
-                sender.call(OpCode.GET_DATA, path, Requests.pathAndFlag(KeeperProtocol.FLAGS_PATH, false), body -> {
+                sender.call(OpCode.GET_DATA, path, RequestEncoder.pathWithoutWatch(KeeperProtocol.FLAGS_PATH), body -> {
                     int flags = KeeperProtocol.featureFlags(body);
                     features.set(flags);
                     return flags;

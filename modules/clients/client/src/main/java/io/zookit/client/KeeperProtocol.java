@@ -76,7 +76,7 @@ final class KeeperProtocol {
      */
     void identify(JuteReader response) {
         response.readRaw(Integer.BYTES + Long.BYTES);
-        if (response.readInt() != ErrorCode.OK.code() || !isVirtual(Requests.data(response))) {
+        if (response.readInt() != ErrorCode.OK.code() || !isVirtual(Responses.data(response))) {
             throw new WireFormatException("the server is not ClickHouse Keeper; reconnecting with the full handshake");
         }
         peer = Peer.KEEPER;
@@ -84,7 +84,7 @@ final class KeeperProtocol {
 
     /** Decodes the response to a getData of {@link #FLAGS_PATH}; see {@link KeeperFeatures}. */
     static int featureFlags(JuteReader body) {
-        Data flags = Requests.data(body);
+        Data flags = Responses.data(body);
         byte[] bytes = flags.bytes();
         if (!isVirtual(flags) || bytes == null) {
             return KeeperFeatures.NONE;
@@ -106,13 +106,13 @@ final class KeeperProtocol {
 
     /** Decodes the response to a {@link #listRequest} without data. */
     static ChildStats childStats(JuteReader body) {
-        Children listed = Requests.children(body);
+        Children listed = Responses.children(body);
         return new ChildStats(Collections.unmodifiableMap(stats(body, listed.names())), listed.stat());
     }
 
     /** Decodes the response to a {@link #listRequest} with data. */
     static ChildData childData(JuteReader body) {
-        Children listed = Requests.children(body);
+        Children listed = Responses.children(body);
         Map<String, Stat> stats = stats(body, listed.names());
         readCount(body, listed.names());
         Map<String, Data> children = new HashMap<>();

@@ -3,7 +3,7 @@ package io.zookit.client;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
-import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import io.zookit.wire.WireFormatException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,46 +13,31 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes multi and multiRead. Each operation is preceded by the protocol's {@code MultiHeader} record. */
 final class MultiRequests {
-    private static final int PART_BYTES = 96;
-    private static final int NO_ERROR_YET = -1;
-
     private MultiRequests() {}
 
     static byte[] get(List<String> serverPaths) {
-        JuteWriter body = new JuteWriter(PART_BYTES * (serverPaths.size() + 1));
-        for (String path : serverPaths) {
-            begin(body, OpCode.GET_DATA);
-            body.writeString(path);
-            body.writeBoolean(false);
-        }
-        end(body);
-        return body.toByteArray();
+        RequestEncoder.Multi multi = new RequestEncoder.Multi();
+        serverPaths.forEach(path -> multi.add(OpCode.GET_DATA, RequestEncoder.pathWithoutWatch(path)));
+        return multi.finish();
     }
 
     static byte[] changes(List<Change> changes, Function<Change, String> toServer) {
-        JuteWriter body = new JuteWriter(PART_BYTES * (changes.size() + 1));
+        RequestEncoder.Multi multi = new RequestEncoder.Multi();
         for (Change change : changes) {
             String path = toServer.apply(change);
             if (change instanceof Change.Create create) {
-                begin(body, Requests.creation(create.mode()));
-                Requests.create(body, path, create);
+                multi.add(
+                        RequestEncoder.createOperation(create.mode()),
+                        RequestEncoder.create(path, create.data(), create.acl(), create.mode(), create.ttlMillis()));
             } else if (change instanceof Change.SetData set) {
-                begin(body, OpCode.SET_DATA);
-                body.writeString(path);
-                body.writeBuffer(set.data());
-                body.writeInt(set.version());
+                multi.add(OpCode.SET_DATA, RequestEncoder.setData(path, set.data(), set.version()));
             } else if (change instanceof Change.Delete delete) {
-                begin(body, OpCode.DELETE);
-                body.writeString(path);
-                body.writeInt(delete.version());
+                multi.add(OpCode.DELETE, RequestEncoder.pathAndInt(path, delete.version()));
             } else if (change instanceof Change.Check check) {
-                begin(body, OpCode.CHECK);
-                body.writeString(path);
-                body.writeInt(check.version());
+                multi.add(OpCode.CHECK, RequestEncoder.pathAndInt(path, check.version()));
             }
         }
-        end(body);
-        return body.toByteArray();
+        return multi.finish();
     }
 
     static List<DataTogether.Part> dataParts(JuteReader response) {
@@ -71,7 +56,7 @@ final class MultiRequests {
                 // ClickHouse Keeper reports a failed read with an error code in the header and no body.
                 parts.add(new DataTogether.Part(ClientSession.codeOf(error), null));
             } else {
-                parts.add(new DataTogether.Part(ErrorCode.OK, Requests.data(response)));
+                parts.add(new DataTogether.Part(ErrorCode.OK, Responses.data(response)));
             }
         }
     }
@@ -116,20 +101,6 @@ final class MultiRequests {
         if (code != ErrorCode.OK && code != ErrorCode.RUNTIME_INCONSISTENCY) {
             throw new ClientException(code, path, false, ClientException.messageOf(code, path));
         }
-    }
-
-    private static void begin(JuteWriter body, OpCode operation) {
-        header(body, operation.code(), false);
-    }
-
-    private static void end(JuteWriter body) {
-        header(body, OpCode.ERROR.code(), true);
-    }
-
-    private static void header(JuteWriter body, int type, boolean done) {
-        body.writeInt(type);
-        body.writeBoolean(done);
-        body.writeInt(NO_ERROR_YET);
     }
 
     /** Reads the next header and returns its operation, or {@code null} at the end. */

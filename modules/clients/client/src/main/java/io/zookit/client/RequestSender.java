@@ -4,6 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.ControlRequest;
+import io.zookit.wire.RequestEncoder;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,7 @@ final class RequestSender implements StreamCalls.SessionThreads {
             Watches.Kind kind,
             @Nullable Consumer<WatchEvent> watcher) {
         String name = toServer(path);
-        Call<T> call = call(operation, path, Requests.pathAndFlag(name, watcher != null), decoder);
+        Call<T> call = call(operation, path, RequestEncoder.pathAndWatch(name, watcher != null), decoder);
         call.watching = watcher == null ? null : new Call.WatchRegistration(kind, name, watcher);
         return send(call);
     }

@@ -6,6 +6,7 @@ import io.zookit.model.ZnodePath;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +56,7 @@ final class StreamCalls implements StreamRequests {
         Call<String> call = call(
                 OpCode.ADD_WATCH,
                 path,
-                Requests.pathAndNumber(servers.toServer(path), WatchMode.PERSISTENT_RECURSIVE.code()),
+                RequestEncoder.pathAndInt(servers.toServer(path), WatchMode.PERSISTENT_RECURSIVE.code()),
                 response -> path);
         call.watching = new Call.WatchRegistration(Watches.Kind.PERSISTENT_RECURSIVE, servers.toServer(path), watcher);
         return send(call).thenApply(set -> call.zxid);
@@ -63,7 +64,7 @@ final class StreamCalls implements StreamRequests {
 
     @Override
     public CompletableFuture<Long> sync(String path) {
-        Call<String> call = call(OpCode.SYNC, path, Requests.path(servers.toServer(path)), response -> path);
+        Call<String> call = call(OpCode.SYNC, path, RequestEncoder.path(servers.toServer(path)), response -> path);
         return send(call).thenApply(synced -> call.zxid);
     }
 
@@ -76,7 +77,7 @@ final class StreamCalls implements StreamRequests {
     void unwatch(String path, WatchType type, Consumer<WatchEvent> watcher) {
         String name = servers.toServer(path);
         Call<String> removal =
-                call(OpCode.REMOVE_WATCHES, path, Requests.pathAndNumber(name, type.code()), response -> path);
+                call(OpCode.REMOVE_WATCHES, path, RequestEncoder.pathAndInt(name, type.code()), response -> path);
         Call.WatcherRemoval watcherRemoval = new Call.WatcherRemoval(type, name, watcher, removal);
         threads.execute((session, now) -> session.unwatch(watcherRemoval, now));
     }
@@ -86,8 +87,8 @@ final class StreamCalls implements StreamRequests {
         Call<Children> call = call(
                 OpCode.GET_CHILDREN2,
                 path,
-                Requests.pathAndFlag(servers.toServer(path), false),
-                response -> withoutConfig(path, Requests.children(response)));
+                RequestEncoder.pathWithoutWatch(servers.toServer(path)),
+                response -> withoutConfig(path, Responses.children(response)));
         return send(call).handle((children, failure) -> {
             if (failure == null) {
                 return new Listing(children, ErrorCode.OK, call.zxid);

@@ -9,6 +9,7 @@ import io.zookit.client.security.Wire;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import io.zookit.wire.WireFormatException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -57,7 +58,7 @@ class ReceivingTest {
                 Call<Integer> call = new Call<>(
                         OpCode.GET_DATA,
                         "/a",
-                        Requests.pathAndFlag("/a", false),
+                        RequestEncoder.pathWithoutWatch("/a"),
                         JuteReader::remaining,
                         new CompletableFuture<>(),
                         new OutstandingBytesLimit(1));

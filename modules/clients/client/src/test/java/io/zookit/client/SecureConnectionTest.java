@@ -12,6 +12,7 @@ import io.zookit.client.security.ClientSecurity;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -177,8 +178,8 @@ class SecureConnectionTest {
             Call<Data> call = new Call<>(
                     OpCode.GET_DATA,
                     "/a",
-                    Requests.pathAndFlag("/a", false),
-                    Requests::data,
+                    RequestEncoder.pathWithoutWatch("/a"),
+                    Responses::data,
                     new CompletableFuture<>(),
                     new OutstandingBytesLimit(1));
             driver.execute(() -> session.submit(call, SocketDriver.now()));

@@ -8,6 +8,7 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ abstract class SessionWithoutSocket {
         return new Call<>(
                 operation,
                 path,
-                Requests.path(path),
+                RequestEncoder.path(path),
                 JuteReader::readInt,
                 new CompletableFuture<>(),
                 new OutstandingBytesLimit(1));
@@ -68,7 +69,7 @@ abstract class SessionWithoutSocket {
         Call<Integer> call = new Call<>(
                 OpCode.REMOVE_WATCHES,
                 path,
-                Requests.path(path),
+                RequestEncoder.path(path),
                 body -> body.remaining(),
                 new CompletableFuture<>(),
                 new OutstandingBytesLimit(1));

@@ -1,9 +1,8 @@
 package io.zookit.subtree;
 
 import io.zookit.model.Acl;
-import io.zookit.model.CreateMode;
 import io.zookit.model.OpCode;
-import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RequestEncoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,47 +16,28 @@ import org.jspecify.annotations.Nullable;
 public record ZnodeRequest(OpCode operation, String path, byte[] body) {
 
     private static final int REMOVE_RECURSIVE = 503;
-    private static final int SMALL_BYTES = 128;
 
     /** Returns a read request that sets no watch. */
     public static ZnodeRequest read(OpCode operation, String path) {
-        JuteWriter body = begin(path);
-        if (operation != OpCode.SYNC && operation != OpCode.GET_ACL && operation != OpCode.GET_ALL_CHILDREN_NUMBER) {
-            body.writeBoolean(false);
-        }
-        return new ZnodeRequest(operation, path, body.toByteArray());
+        byte[] body =
+                switch (operation) {
+                    case SYNC, GET_ACL, GET_ALL_CHILDREN_NUMBER -> RequestEncoder.path(path);
+                    default -> RequestEncoder.pathWithoutWatch(path);
+                };
+        return new ZnodeRequest(operation, path, body);
     }
 
     /** Returns a request that creates a persistent znode. */
     public static ZnodeRequest create(String path, byte @Nullable [] data, List<Acl> acl) {
-        return create(new Write.Create(path, data, acl));
-    }
-
-    private static ZnodeRequest create(Write.Create create) {
-        JuteWriter body = begin(create.path());
-        body.writeBuffer(create.data());
-        body.writeAcls(create.acl());
-        body.writeInt(create.mode().flag());
-        OpCode operation = create.mode() == CreateMode.CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE;
-        if (create.mode().hasTtl()) {
-            operation = OpCode.CREATE_TTL;
-            body.writeLong(create.ttlMillis());
-        }
-        return new ZnodeRequest(operation, create.path(), body.toByteArray());
+        return of(new Write.Create(path, data, acl));
     }
 
     public static ZnodeRequest setData(String path, byte @Nullable [] data, int version) {
-        JuteWriter body = begin(path);
-        body.writeBuffer(data);
-        body.writeInt(version);
-        return new ZnodeRequest(OpCode.SET_DATA, path, body.toByteArray());
+        return new ZnodeRequest(OpCode.SET_DATA, path, RequestEncoder.setData(path, data, version));
     }
 
     public static ZnodeRequest setAcl(String path, List<Acl> acl, int aclVersion) {
-        JuteWriter body = begin(path);
-        body.writeAcls(acl);
-        body.writeInt(aclVersion);
-        return new ZnodeRequest(OpCode.SET_ACL, path, body.toByteArray());
+        return new ZnodeRequest(OpCode.SET_ACL, path, RequestEncoder.setAcl(path, acl, aclVersion));
     }
 
     public static ZnodeRequest delete(String path, int version) {
@@ -65,22 +45,15 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
     }
 
     private static ZnodeRequest withVersion(OpCode operation, String path, int version) {
-        JuteWriter body = begin(path);
-        body.writeInt(version);
-        return new ZnodeRequest(operation, path, body.toByteArray());
+        return new ZnodeRequest(operation, path, RequestEncoder.pathAndInt(path, version));
     }
 
     /** Returns a multi that checks the version of a znode and deletes its subtree with a recursive remove. */
     public static ZnodeRequest deleteSubtree(String path, int version, int znodesMax) {
-        JuteWriter body = new JuteWriter(SMALL_BYTES);
-        writeMultiHeader(body, OpCode.CHECK.code(), false);
-        body.writeString(path);
-        body.writeInt(version);
-        writeMultiHeader(body, REMOVE_RECURSIVE, false);
-        body.writeString(path);
-        body.writeInt(znodesMax);
-        writeMultiHeader(body, -1, true);
-        return new ZnodeRequest(OpCode.MULTI, path, body.toByteArray());
+        RequestEncoder.Multi multi = new RequestEncoder.Multi();
+        multi.add(OpCode.CHECK, RequestEncoder.pathAndInt(path, version));
+        multi.add(REMOVE_RECURSIVE, RequestEncoder.pathAndInt(path, znodesMax));
+        return new ZnodeRequest(OpCode.MULTI, path, multi.finish());
     }
 
     /** Returns the request for a transaction. */
@@ -88,19 +61,19 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
         if (!Write.needsMulti(transaction)) {
             return of(transaction.get(0));
         }
-        JuteWriter body = new JuteWriter(SMALL_BYTES);
+        RequestEncoder.Multi multi = new RequestEncoder.Multi();
         for (Write write : transaction) {
             ZnodeRequest part = of(write);
-            writeMultiHeader(body, part.operation.code(), false);
-            body.writeRaw(part.body, 0, part.body.length);
+            multi.add(part.operation, part.body);
         }
-        writeMultiHeader(body, -1, true);
-        return new ZnodeRequest(OpCode.MULTI, transaction.get(0).path(), body.toByteArray());
+        return new ZnodeRequest(OpCode.MULTI, transaction.get(0).path(), multi.finish());
     }
 
     private static ZnodeRequest of(Write write) {
         if (write instanceof Write.Create create) {
-            return create(create);
+            byte[] body = RequestEncoder.create(
+                    create.path(), create.data(), create.acl(), create.mode(), create.ttlMillis());
+            return new ZnodeRequest(RequestEncoder.createOperation(create.mode()), create.path(), body);
         }
         if (write instanceof Write.SetData set) {
             return setData(set.path(), set.data(), set.version());
@@ -111,17 +84,5 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
         return write instanceof Write.Delete delete
                 ? delete(delete.path(), delete.version())
                 : withVersion(OpCode.CHECK, write.path(), ((Write.Check) write).version());
-    }
-
-    private static void writeMultiHeader(JuteWriter body, int type, boolean done) {
-        body.writeInt(type);
-        body.writeBoolean(done);
-        body.writeInt(-1);
-    }
-
-    private static JuteWriter begin(String path) {
-        JuteWriter body = new JuteWriter(SMALL_BYTES);
-        body.writeString(path);
-        return body;
     }
 }
