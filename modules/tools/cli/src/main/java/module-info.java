@@ -2,7 +2,6 @@
 module io.zookit.cli {
     requires io.zookit.backup;
     requires io.zookit.client;
-    requires io.zookit.history;
     requires io.zookit.integrity;
     requires io.zookit.kernel;
     requires io.zookit.storage;
@@ -12,6 +11,7 @@ module io.zookit.cli {
     requires io.zookit.subtree;
     requires io.zookit.wire;
     requires info.picocli;
+    requires static io.zookit.history;
     requires static org.jspecify;
 
     exports io.zookit.cli;

@@ -184,7 +184,12 @@ public final class Main implements ToolContext {
 
     private CommandLine commandLine(List<Class<?>> commands) {
         CommandLine line = new CommandLine(this);
-        commands.forEach(line::addSubcommand);
+        for (Class<?> command : commands) {
+            line.addSubcommand(
+                    needsHistory(command) && !hasHistory()
+                            ? OmittedCommand.replacing(command.getAnnotation(Command.class), "history")
+                            : command);
+        }
         setVersion(line, "Zookit, version: " + ProductVersion.get());
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
@@ -196,6 +201,21 @@ public final class Main implements ToolContext {
             return exitCode(failure);
         });
         return line;
+    }
+
+    /** Without the module, such a class and its annotation can be loaded, but picocli cannot inspect its members. */
+    private static boolean needsHistory(Class<?> command) {
+        return command.getPackageName().equals(HistoryCommand.class.getPackageName());
+    }
+
+    /** Returns whether the module history is present, on the class path or as a resolved module. */
+    private static boolean hasHistory() {
+        try {
+            Class.forName("io.zookit.history.Moment", false, Main.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException omitted) {
+            return false;
+        }
     }
 
     /** Sets the output of {@code --version}, which every command accepts. */
