@@ -107,7 +107,7 @@ class CodeRulesTest {
     @Test
     void theReplicaRunsNothingByItself() {
         String[] replica = SourceTree.REPLICA.stream()
-                .map(folder -> "io.zookit.pipeline." + folder + "..")
+                .map(folder -> "io.zookit." + folder + "..")
                 .toArray(String[]::new);
         noClasses()
                 .that()
@@ -142,6 +142,42 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
+    /** Reason: the module graph cannot show this, because the pipeline shares spi, wire and monitoring with the modules that attach to it. */
+    @Test
+    void thePipelineUsesNoProtocolOfMembersRelaysOrOperators() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.zookit.pipeline..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(
+                        "io\\.zookit\\.(spi\\.consensus\\.(Ensemble|MemberReport|Forwarded|Channel|Lease)|wire\\.(Relay|MemberQuery)|status\\.|monitoring\\.(admin\\.|Inspection)).*")
+                .check(CLASSES);
+    }
+
+    /** Reason: a distribution may omit the module, and the other commands must still load. */
+    @Test
+    void oneGroupOfCommandsUsesTheHistory() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.zookit.cli..")
+                .and()
+                .resideOutsideOfPackage("io.zookit.cli.history")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.zookit.history..")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("io.zookit.cli.*")
+                .and()
+                .resideOutsideOfPackage("io.zookit.cli.history")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.zookit.cli.history")
+                .check(CLASSES);
+    }
+
     /** Reason: the state can be built anew, and what still has the tree of before keeps all data a second time. */
     @Test
     void aServerKeepsOneTree() {
@@ -149,7 +185,13 @@ class CodeRulesTest {
                 .haveRawType(named("io.zookit.tree.DataTree", "io.zookit.persistence.Recovery$Recovered"))
                 .and()
                 .areDeclaredInClassesThat()
-                .resideInAPackage("io.zookit.pipeline..")
+                .resideInAnyPackage(
+                        "io.zookit.pipeline..",
+                        "io.zookit.member..",
+                        "io.zookit.operator..",
+                        "io.zookit.node..",
+                        "io.zookit.moves..",
+                        "io.zookit.diagnostics..")
                 .should()
                 .beDeclaredInClassesThat(named("io.zookit.pipeline.state.ReplicaState"))
                 .check(CLASSES);

@@ -28,7 +28,7 @@ class LayoutRulesTest {
             Map.entry("spi", Set.of("io.zookit.model")),
             Map.entry("disk", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
-            Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.model", "io.zookit.wire")),
+            Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.operator", "org.slf4j")),
             Map.entry("snapshot", Set.of("io.zookit.spi", "io.zookit.model")),
             Map.entry(
                     "http",
@@ -89,16 +89,20 @@ class LayoutRulesTest {
                             "io.zookit.session",
                             "com.lmax.disruptor",
                             "org.slf4j")),
+            Map.entry("member", Set.of("io.zookit.pipeline", "org.slf4j")),
+            Map.entry("operator", Set.of("io.zookit.member", "org.slf4j")),
+            Map.entry("node", Set.of("io.zookit.operator")),
+            Map.entry("session-moves", Set.of("io.zookit.node")),
+            Map.entry("diagnostics", Set.of("io.zookit.operator", "org.slf4j")),
             Map.entry(
                     "server",
                     Set.of(
                             "io.zookit.storage",
                             "io.zookit.integrity",
                             "io.zookit.subtree",
-                            "io.zookit.pipeline",
+                            "io.zookit.node",
                             "io.zookit.status",
                             "io.zookit.wire",
-                            "io.zookit.history",
                             "io.zookit.kernel",
                             "io.zookit.config",
                             "io.zookit.session",
@@ -119,7 +123,7 @@ class LayoutRulesTest {
                             "io.zookit.zab",
                             "io.zookit.ensemble",
                             "io.zookit.snapshot",
-                            "io.zookit.pipeline",
+                            "io.zookit.node",
                             "io.zookit.spi",
                             "io.zookit.disk",
                             "io.zookit.tck")),
@@ -138,7 +142,6 @@ class LayoutRulesTest {
                             "io.zookit.wire",
                             "io.zookit.backup",
                             "io.zookit.status",
-                            "io.zookit.history",
                             "io.zookit.client",
                             "info.picocli")),
             Map.entry(
@@ -215,8 +218,8 @@ class LayoutRulesTest {
     /** Reason: the folders show the layers only if dependencies point downwards. Optional dependencies count too. */
     @Test
     void dependenciesPointToLowerLayers() {
-        Map<String, Integer> layers =
-                Map.of("api", 0, "lib", 1, "core", 2, "plugins", 2, "clients", 2, "tools", 3, "testing", 4);
+        Map<String, Integer> layers = Map.of(
+                "api", 0, "lib", 1, "core", 2, "plugins", 2, "clients", 2, "additions", 3, "tools", 4, "testing", 5);
         Map<String, SourceModule> byModuleName = SOURCE_TREE.all().stream()
                 .collect(Collectors.toMap(part -> part.descriptor().name(), part -> part));
         List<String> violations = new ArrayList<>();
@@ -313,7 +316,8 @@ class LayoutRulesTest {
     /**
      * Reason: one door per module. The contracts have one package for each kind of plugin; plugins have no door at all. The launchers
      * have none either: an exported package of Apache's name would keep Apache's client out of programs and plugins. What is exported to
-     * a single module by its name is no door. In zab, the types that the node shares with its driver must lie below the node's package.
+     * a single module by its name is no door. In zab, the types that the node shares with its driver must lie below the node's package. The modules of a
+     * server attach to the internal packages of monitoring, pipeline and member.
      */
     @Test
     void aModuleExportsOnePackageAndAPluginNone() {
@@ -324,8 +328,11 @@ class LayoutRulesTest {
                     .filter(each -> !each.isQualified())
                     .count();
             boolean closed = part.plugin() || part.name().equals("launchers");
-            boolean right =
-                    closed ? exports == 0 : Set.of("spi", "zab").contains(part.name()) || exports == 1 || doors == 1;
+            boolean right = closed
+                    ? exports == 0
+                    : Set.of("spi", "zab", "monitoring", "pipeline", "member").contains(part.name())
+                            || exports == 1
+                            || doors == 1;
             if (!right) {
                 violations.add(part + " exports " + part.descriptor().exports());
             }
@@ -350,15 +357,18 @@ class LayoutRulesTest {
 
     /** Reason: a jar's services must be the same whether it is read from the module path or from the class path. */
     @Test
-    void thePluginsServiceFilesEqualTheirModuleDescriptors() {
+    void serviceFilesEqualTheirModuleDescriptors() {
         List<String> violations = new ArrayList<>();
-        for (SourceModule plugin : SOURCE_TREE.plugins()) {
+        for (SourceModule plugin : SOURCE_TREE.all()) {
+            if (!plugin.plugin() && !plugin.group().equals("additions")) {
+                continue;
+            }
             Set<String> declared = new TreeSet<>();
             for (ModuleDescriptor.Provides provides : plugin.descriptor().provides()) {
                 provides.providers().forEach(provider -> declared.add(provides.service() + "=" + provider));
             }
             Set<String> written = new TreeSet<>();
-            for (Path file : SourceTree.filesBelow(plugin.classes().resolve("META-INF/services"), "Provider")) {
+            for (Path file : SourceTree.filesBelow(plugin.classes().resolve("META-INF/services"), "")) {
                 SourceTree.textOf(file)
                         .lines()
                         .map(line -> line.replaceFirst("#.*", "").strip())

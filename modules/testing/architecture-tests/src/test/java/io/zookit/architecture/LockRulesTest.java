@@ -35,9 +35,12 @@ class LockRulesTest {
     @Test
     void theReplicaHasNoLock() {
         List<String> violations = new ArrayList<>();
-        Path pipeline = SourceTree.root().resolve("modules/core/pipeline/target/classes/io/zookit/pipeline");
         for (String folder : SourceTree.REPLICA) {
-            List<Path> files = SourceTree.filesBelow(pipeline.resolve(folder.replace('.', '/')), ".class");
+            Path classes = SourceTree.here()
+                    .module(folder.substring(0, folder.indexOf('.')))
+                    .classes();
+            List<Path> files =
+                    SourceTree.filesBelow(classes.resolve("io/zookit/" + folder.replace('.', '/')), ".class");
             assertFalse(files.isEmpty(), folder);
             files.forEach(file -> scan(file, violations));
         }

@@ -15,26 +15,29 @@ import java.util.stream.Stream;
 
 /** The source tree as the rules see it: every folder below modules/ and plugins/ that holds a module. */
 final class SourceTree {
-    /** The folders of {@code pipeline} that decide what clients get: a server calls them on its threads, the simulator in its one. */
+    /** The packages that decide what clients get: a server calls them on its threads, the simulator in its one. */
     static final Set<String> REPLICA = Set.of(
-            "connection",
-            "state",
-            "stage.reply",
-            "stage.propose",
-            "ensemble",
-            "session",
-            "stage.prepare",
-            "stage.commit",
-            "stage.apply",
-            "role",
-            "digest.comparison",
-            "cycle");
+            "pipeline.connection",
+            "pipeline.state",
+            "pipeline.session",
+            "pipeline.cycle",
+            "pipeline.stage.prepare",
+            "pipeline.stage.propose",
+            "pipeline.stage.commit",
+            "pipeline.stage.apply",
+            "pipeline.stage.reply",
+            "member.state",
+            "member.forward",
+            "member.session",
+            "member.write",
+            "member.role",
+            "member.digest");
 
     /** Modules without thread, lock, socket, file, clock, random or logger: the same input gives the same output, always. */
     static final Set<String> PURE = Set.of("model", "wire", "tree", "watch", "session", "operation", "zab", "relay");
 
     /** The folders below {@code modules/}. */
-    static final List<String> GROUPS = List.of("api", "lib", "core", "clients", "tools", "testing");
+    static final List<String> GROUPS = List.of("api", "lib", "core", "additions", "clients", "tools", "testing");
 
     private final List<SourceModule> parts;
 
