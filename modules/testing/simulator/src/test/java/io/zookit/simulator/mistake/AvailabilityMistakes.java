@@ -35,9 +35,9 @@ public final class AvailabilityMistakes {
                     new Edit(
                             MEMBER,
                             "SessionOwners",
-                            "boolean accepted = transfer(learner, sessionId, timeoutMillis, false);",
+                            "boolean accepted = transfer(learner, sessionId, timeoutMillis, Closure.FINAL);",
                             "if (find(sessionId) == null) { server.ensemble().revalidated(learner, sessionId, false); return; }\n"
-                                    + "boolean accepted = transfer(learner, sessionId, timeoutMillis, false);")),
+                                    + "boolean accepted = transfer(learner, sessionId, timeoutMillis, Closure.FINAL);")),
             mutant(
                     Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
                     new Edit(MEMBER, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),
