@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +43,9 @@ public final class DataRepair implements AutoCloseable {
     /** Present until the files are opened for writing or set aside. */
     private @Nullable InspectedData inspected;
 
-    /** Whether the files are partly set aside. */
-    private boolean moving;
+    /** Present from when the startup finds damage until the files are replaced. */
+    private volatile @Nullable DamageRecheck recheck;
 
-    /** Whether {@link #recheck} would find the damage. If only building the tree or a write finds it, a clean check proves nothing. */
-    private boolean checkFindsDamage;
-
-    /** What the data must reach before the damage counts as gone. Otherwise deleting the files would end the wait. */
-    private long requiredZxid;
-
-    private volatile boolean settingAside;
-    private volatile OptionalLong readableZxid = OptionalLong.empty();
     private volatile boolean filesDamaged;
     private volatile boolean atRisk;
 
@@ -93,8 +84,7 @@ public final class DataRepair implements AutoCloseable {
         InspectedData data = new InspectedData(files, options);
         inspected = data;
         if (!data.lostState().isEmpty()) {
-            checkFindsDamage = true;
-            distrust(data.lostState().get(0), data);
+            distrust(data.lostState().get(0), data, true);
             return;
         }
         for (Damage damage : data.findings()) {
@@ -145,8 +135,7 @@ public final class DataRepair implements AutoCloseable {
             if (data == null) {
                 throw failure;
             }
-            checkFindsDamage = failure instanceof UnreadableStorageException;
-            distrust(Damage.of(Damage.Cost.STATE, failure), data);
+            distrust(Damage.of(Damage.Cost.STATE, failure), data, failure instanceof UnreadableStorageException);
             return step.get();
         }
     }
@@ -204,7 +193,7 @@ public final class DataRepair implements AutoCloseable {
         }
     }
 
-    private void distrust(Damage damage, InspectedData data) {
+    private void distrust(Damage damage, InspectedData data, boolean checkFindsDamage) {
         StoredValues values = data.values();
         String message = damage.text() + ". " + values.remedy(options);
         if (!values.hasPeers(options)) {
@@ -213,7 +202,7 @@ public final class DataRepair implements AutoCloseable {
         LOG.error("Damaged data: {}", message);
         damageCount.incrementAndGet();
         filesDamaged = !values.hasDiverged();
-        requiredZxid = Math.max(values.durableZxid(), 1);
+        recheck = new DamageRecheck(values.durableZxid(), checkFindsDamage);
         // The leader must continue this history. Data without an intact record is assumed to have a committed
         // transaction.
         boolean isRecorded = !values.text(StoredValues.COMMITTED).isEmpty();
@@ -235,7 +224,6 @@ public final class DataRepair implements AutoCloseable {
 
     private void awaitRetry(Map<String, byte[]> kept, StorageException failure) {
         LOG.error("The repair cannot proceed: {}. Retrying later", failure.getMessage());
-        moving = true;
         filesDamaged = true;
         obstacle = "the files cannot be replaced";
         await(kept);
@@ -265,27 +253,20 @@ public final class DataRepair implements AutoCloseable {
      * @throws StorageException if they cannot be read for a reason other than damage
      */
     public synchronized boolean recheck(Runnable progress) {
-        if (inspected == null || moving || !state().awaitsRepair()) {
+        DamageRecheck current = recheck;
+        if (current == null || current.isCancelled()) {
             return false;
         }
         closeFiles();
         files = site.newStorage();
-        InspectedData data = new InspectedData(files, options);
-        inspected = data;
-        InspectedData.Extent extent = data.readState(() -> {
-            if (settingAside) {
-                throw new CancellationException("the repair has begun");
-            }
-            progress.run();
-        });
-        readableZxid = OptionalLong.of(extent.zxid());
-        checkFindsDamage |= !extent.isIntact();
-        return checkFindsDamage && extent.isIntact() && extent.zxid() >= requiredZxid;
+        inspected = new InspectedData(files, options);
+        return current.isDamageGone(inspected, progress);
     }
 
     /** Returns how far the data of a waiting member can be read, once {@link #recheck} has run. */
     public OptionalLong readableZxid() {
-        return readableZxid;
+        DamageRecheck current = recheck;
+        return current == null ? OptionalLong.empty() : current.readableZxid();
     }
 
     private void closeFiles() {
@@ -337,12 +318,12 @@ public final class DataRepair implements AutoCloseable {
      * @throws StorageException if that fails. The member then waits for another attempt
      */
     public List<Path> setAside() {
-        settingAside = true;
-        try {
-            return replaceFiles();
-        } finally {
-            settingAside = false;
+        DamageRecheck current = recheck;
+        if (current != null) {
+            // A check in progress holds the monitor.
+            current.cancel();
         }
+        return replaceFiles();
     }
 
     private synchronized List<Path> replaceFiles() {
@@ -374,11 +355,10 @@ public final class DataRepair implements AutoCloseable {
         new TreeMap<>(kept).descendingMap().forEach(fresh.values()::put);
         site.finishSetAside();
         storage.replace(fresh);
-        moving = false;
+        recheck = null;
         filesDamaged = false;
         atRisk = false;
         writesFindDamage = false;
-        readableZxid = OptionalLong.empty();
     }
 
     /** Returns the state. Never waits for the disk. */
