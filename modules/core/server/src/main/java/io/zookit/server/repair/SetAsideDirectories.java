@@ -138,7 +138,7 @@ public final class SetAsideDirectories {
     /** Returns why the files cannot be moved, as a phrase without paths. */
     Optional<String> obstacle() throws IOException {
         for (Path path : paths()) {
-            if (Files.isSymbolicLink(path) || (Files.isDirectory(path) && isMountPoint(path))) {
+            if (Files.isSymbolicLink(path) || isMountPoint(path)) {
                 return Optional.of("the storage directory is a symbolic link or a mount point");
             }
             if (!Files.isWritable(path.resolveSibling("")) || (Files.isDirectory(path) && !Files.isWritable(path))) {
@@ -153,6 +153,9 @@ public final class SetAsideDirectories {
      * looked up, so renaming a file that does not exist shows the boundary.
      */
     private static boolean isMountPoint(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
         String absent = "absent-" + UUID.randomUUID();
         try {
             Files.move(directory.resolve(absent), directory.resolveSibling(absent), StandardCopyOption.ATOMIC_MOVE);
@@ -165,12 +168,19 @@ public final class SetAsideDirectories {
     }
 
     /**
-     * Durably moves the files. A call with the same name completes an interrupted one.
+     * Durably moves the files. A call with the same name completes an interrupted one. If a directory is a mount point,
+     * nothing is moved.
      *
      * @param moved receives the old and the new path of each move
      */
     public void moveInto(String name, BiConsumer<Path, Path> moved) throws IOException {
-        for (Path path : paths()) {
+        Set<Path> paths = paths();
+        for (Path path : paths) {
+            if (isMountPoint(path)) {
+                throw new IOException(path + " is a mount point. Mount its parent directory instead");
+            }
+        }
+        for (Path path : paths) {
             Path subdirectory = Files.createDirectories(path.resolveSibling(name));
             Path target = subdirectory.resolve(path.getFileName());
             // If the target exists, the path already belongs to the new storage.
