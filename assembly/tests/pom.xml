@@ -32,6 +32,8 @@
         <zookit.apacheVersions>3.9</zookit.apacheVersions>
         <!-- The number of random schedules that the fault suite runs besides its fixed ones. -->
         <zookit.faults.freshSeeds>0</zookit.faults.freshSeeds>
+        <!-- Whether a sweep runs all its combinations instead of a sample. -->
+        <zookit.sweep.all>false</zookit.sweep.all>
     </properties>
 
     <dependencies>
@@ -279,6 +281,7 @@
                         <zookit.growth.rounds>${zookit.growth.rounds}</zookit.growth.rounds>
                         <zookit.apacheVersions>${zookit.apacheVersions}</zookit.apacheVersions>
                         <zookit.faults.freshSeeds>${zookit.faults.freshSeeds}</zookit.faults.freshSeeds>
+                        <zookit.sweep.all>${zookit.sweep.all}</zookit.sweep.all>
                         <!-- Long runs create child lists that exceed the default buffer limit of Apache's client. -->
                         <jute.maxbuffer>16777216</jute.maxbuffer>
                     </systemPropertyVariables>
@@ -372,6 +375,7 @@
                 <zookit.growth.rounds>10</zookit.growth.rounds>
                 <zookit.apacheVersions>3.6.4,3.8.6,3.9</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
+                <zookit.sweep.all>true</zookit.sweep.all>
             </properties>
         </profile>
     </profiles>
