@@ -28,6 +28,16 @@ public final class UnchangedStorage implements ForwardingStorage {
         view.open();
     }
 
+    /** Ends the reading, and returns the other storage, open for writing. It stays locked, and the caller closes it instead of this one. */
+    public Storage openForWriting() {
+        if (isView()) {
+            view.close();
+            view = files;
+            files.open();
+        }
+        return files;
+    }
+
     /** Returns false if the plugin has no view, so that opening it has made the {@link #repairs}. */
     public boolean isView() {
         return view != files;

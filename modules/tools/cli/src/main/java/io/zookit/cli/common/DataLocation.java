@@ -156,8 +156,13 @@ public record DataLocation(String text, Config config) {
 
     /** Like {@link #readComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
     public Opened open(ToolContext context) {
-        readComplete(context).close();
-        return requireData(openAny(load(context)));
+        Opened opened = readComplete(context);
+        try {
+            return new Opened(((UnchangedStorage) opened.storage()).openForWriting(), opened.newcomers());
+        } catch (RuntimeException failure) {
+            opened.close();
+            throw failure;
+        }
     }
 
     private Opened requireData(Opened opened) {
