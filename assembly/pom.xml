@@ -362,7 +362,7 @@
                                 <copy file="plugins/${distribution}.list" tofile="${project.build.directory}/plugin-jars" overwrite="true">
                                     <filterchain>
                                         <tokenfilter>
-                                            <replaceregex pattern="#.*|^\s*-terminal\b" replace="" flags="g"/>
+                                            <replaceregex pattern="#.*|^\s*-.*" replace="" flags="g"/>
                                             <trim/>
                                             <ignoreblank/>
                                             <replaceregex pattern="$" replace="/target/plugin/*.jar"/>
@@ -373,13 +373,45 @@
                                     <fileset dir="../plugins" includesfile="${project.build.directory}/plugin-jars"/>
                                     <regexpmapper from="^([^/]+)/target/plugin/(.*)$" to="\1/\2" handledirsep="yes"/>
                                 </copy>
-                                <!-- The line -terminal omits the line editing libraries of zkCli.sh. -->
-                                <loadfile property="plugins.list" srcFile="plugins/${distribution}.list"/>
-                                <condition property="lib.left.out" value="jline-*.jar" else="none">
-                                    <matches string="${plugins.list}" pattern="^\s*-terminal\b" multiline="true"/>
-                                </condition>
-                                <delete>
-                                    <fileset dir="${distribution.directory}/lib" includes="${lib.left.out}"/>
+                                <!-- A line such as -history omits the files that optional-parts.txt gives for it. The first two
+                                     properties are alternatives of a regular expression, such as -history|-docs. -->
+                                <copy file="src/main/optional-parts.txt" todir="${distribution.directory}"/>
+                                <loadfile property="parts.valid" srcFile="src/main/optional-parts.txt">
+                                    <filterchain>
+                                        <tokenfilter>
+                                            <containsregex pattern="^(-\S+).*" replace="\1"/>
+                                            <uniqfilter/>
+                                        </tokenfilter>
+                                        <replaceregex pattern="\s+(?=-)" replace="|" flags="g" byline="false"/>
+                                        <striplinebreaks/>
+                                    </filterchain>
+                                </loadfile>
+                                <loadfile property="parts.omitted" srcFile="plugins/${distribution}.list">
+                                    <filterchain>
+                                        <tokenfilter delimOutput="|">
+                                            <containsregex pattern="^\s*(-[^#]*?)\s*(#.*)?$" replace="\1"/>
+                                        </tokenfilter>
+                                    </filterchain>
+                                </loadfile>
+                                <property name="parts.omitted" value=""/>
+                                <fail message="assembly/plugins/${distribution}.list omits ${parts.omitted}, but the optional parts are ${parts.valid}: correct the list.">
+                                    <condition>
+                                        <not>
+                                            <matches string="${parts.omitted}" pattern="^((${parts.valid})(\||$))*$"/>
+                                        </not>
+                                    </condition>
+                                </fail>
+                                <copy file="src/main/optional-parts.txt" tofile="${project.build.directory}/omitted-files" overwrite="true">
+                                    <filterchain>
+                                        <tokenfilter>
+                                            <containsregex pattern="^(?:${parts.omitted}) +(.*)" replace="\1"/>
+                                            <replacestring from=" " to="${line.separator}"/>
+                                        </tokenfilter>
+                                    </filterchain>
+                                </copy>
+                                <!-- Without any pattern, a fileset would include every file. -->
+                                <delete includeEmptyDirs="true">
+                                    <fileset dir="${distribution.directory}" includes="none" includesfile="${project.build.directory}/omitted-files"/>
                                 </delete>
                                 <resourcecount property="plugins.listed">
                                     <tokens>

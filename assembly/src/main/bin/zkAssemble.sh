@@ -7,9 +7,9 @@
 #   --runtime      adds a Java runtime for this operating system and processor, built by jlink from the JDK in JAVA_HOME or the PATH
 #
 # LIST has one plugin directory name per line, such as storage-mapdb; # starts a comment. In a line of the form group:artifact:version, the
-# artifact is the name. The line -terminal omits line editing and completion from zkCli.sh. Plugins come from plugins/ of this distribution or
-# from the directories after TARGET, such as mine/storage-journal. TARGET must not exist. TARGET.tar.gz is written beside it, and TARGET.zip
-# if zip is installed. A failed run leaves nothing behind.
+# artifact is the name. A line such as -history omits a part; optional-parts.txt lists the parts and their files. Plugins come from plugins/
+# of this distribution or from the directories after TARGET, such as mine/storage-journal. TARGET must not exist. TARGET.tar.gz is written
+# beside it, and TARGET.zip if zip is installed. A failed run leaves nothing behind.
 #
 # Exit codes: 0 success, 1 failure, 2 invalid invocation or list.
 
@@ -95,20 +95,39 @@ source_of() {
   done
 }
 
+table="$(grep '^-' "$home/optional-parts.txt")"
+parts="$(cut -d ' ' -f 1 <<< "$table" | uniq)"
+
+# Prints the file patterns of the given parts, one per line.
+files_of() {
+  awk -v parts=" $* " 'index(parts, " " $1 " ") { for (i = 2; i <= NF; i++) print $i }' <<< "$table"
+}
+
+# Deletes the files of the given parts from the new distribution.
+omit() {
+  local pattern file
+  files_of "$@" | while read -r pattern; do
+    for file in "$work"/$pattern; do
+      rm -rf "$file"
+    done
+  done
+}
+
 names=()
 sources=()
-terminal=yes
+omitted=""
 number=0
 while IFS= read -r line || [ -n "$line" ]; do
   number=$((number + 1))
   name="$(sed 's/#.*//; s/^[[:space:]]*//; s/[[:space:]]*$//' <<< "$line")"
   [ -n "$name" ] || continue
   case "$name" in
-    -terminal)
-      terminal=no
+    -*)
+      grep -qxF -e "$name" <<< "$parts" ||
+        refuse "$list:$number: $name is not an optional part: correct it to one of ${parts//$'\n'/, }, or remove the line"
+      omitted="$omitted $name"
       continue
       ;;
-    -*) refuse "$list:$number: $name is not an optional part: correct it to -terminal, or remove the line" ;;
     *:*:*)
       name="${name#*:}"
       name="${name%%:*}"
@@ -127,16 +146,24 @@ for directory in "$@"; do
     *) refuse "$directory is named here but not in $list: add a line $(basename "$directory"), or leave it out" ;;
   esac
 done
+while read -r part first _; do
+  if ! grep -qxF -e "$first" <<< "$(files_of "$omitted")" && ! (CDPATH='' cd "$home" && compgen -G "$first" > /dev/null); then
+    lack="$home lacks $first, which $list does not omit: add the line $part, or assemble from the standard distribution"
+    # An installation may have been stripped of files that no program needs.
+    case "$first" in lib/*) refuse "$lack" ;; *) echo "warning: $lack" >&2 ;; esac
+  fi
+done <<< "$table"
 
 work="$target.unfinished"
 [ ! -e "$work" ] || refuse "$work is left over from an earlier run: remove it"
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/plugins"
-for part in bin lib conf docs deploy image LICENSE NOTICE README.md SECURITY.md ARCHITECTURE.md CHANGELOG.md; do
+for part in bin lib conf docs deploy image optional-parts.txt LICENSE NOTICE README.md SECURITY.md ARCHITECTURE.md CHANGELOG.md; do
   # The package for Debian has no image/, and an installation may have been stripped of more.
   [ ! -e "$home/$part" ] || cp -R "$home/$part" "$work/$part"
 done
-[ "$terminal" = yes ] || rm -f "$work"/lib/jline-*.jar
+# The check below needs the tools.
+omit "${omitted// -tools/}"
 for i in "${!names[@]}"; do
   cp -R "${sources[$i]}" "$work/plugins/${names[$i]}"
 done
@@ -158,6 +185,7 @@ ZOOCFGDIR="$work/conf" ZOOLIBDIR="$work/lib" ZOOPLUGINDIR="$work/plugins" ZOO_LO
   "$work/bin/zkTool.sh" check-config --config-only "$work/conf/$configuration" \
   || refuse "$list and $ZOOCFGDIR/$configuration do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR"
 rm -rf "$work/logs"
+omit "$omitted"
 
 mv "$work" "$target"
 if [ "$with_runtime" = yes ]; then

@@ -473,6 +473,10 @@ status() {
   echo "Client port found: $port. Client address: $address. Client SSL: $secure."
   local mode=""
   if [ "$secure" = true ]; then
+    if ! compgen -G "$ZOOLIBDIR/zookit-client-*.jar" > /dev/null; then
+      echo "A status query over TLS needs the tools, which this distribution omits. Set clientPort, or remove the line -tools from its plugin list."
+      exit 1
+    fi
     mode="$(ask_by_tls srvr | grep '^Mode:')"
   # With "sh zkServer.sh", where sh is a bash, a failed exec would end the script.
   elif { command exec 3<> "/dev/tcp/$address/$port"; } 2> /dev/null; then

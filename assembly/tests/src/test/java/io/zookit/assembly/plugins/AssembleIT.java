@@ -106,7 +106,11 @@ class AssembleIT {
 
     @Test
     void aPartThatCannotBeLeftOutIsRefused() throws Exception {
-        assertRefused(List.of("transport-netty", "-termnal"), "my.list:2", "-termnal is not an optional part");
+        assertRefused(
+                List.of("transport-netty", "-termnal"),
+                "my.list:2",
+                "-termnal is not an optional part",
+                "-history, -diagnostics, -session-moves, -terminal, -tools, -docs, -deploy");
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class ServerModules {
      * @param launcher the main class of the process
      */
     public static void startTool(Class<?> launcher, String... arguments) {
+        Tools.require("io.zookit.cli.Main");
         if (launcher.getModule().isNamed()) {
             io.zookit.cli.Main.main(arguments);
         } else {

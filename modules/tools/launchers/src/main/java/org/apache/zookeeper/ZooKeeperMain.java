@@ -1,5 +1,6 @@
 package org.apache.zookeeper;
 
+import io.zookit.launchers.Tools;
 import io.zookit.shell.Main;
 import java.io.IOException;
 
@@ -9,6 +10,7 @@ public final class ZooKeeperMain {
 
     /** Executes one command, or the lines of standard input, and exits with the last exit code. */
     public static void main(String[] args) throws IOException {
+        Tools.require("io.zookit.shell.Main");
         Main.main(args);
     }
 }

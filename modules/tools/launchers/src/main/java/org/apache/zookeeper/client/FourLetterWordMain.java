@@ -3,6 +3,7 @@ package org.apache.zookeeper.client;
 import io.zookit.client.SecureSockets;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
+import io.zookit.launchers.Tools;
 import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ public final class FourLetterWordMain {
             System.out.println(FourLetterClient.send(args[0], port, args[2]));
             return;
         }
+        Tools.require("io.zookit.client.SecureSockets");
         try {
             System.out.println(FourLetterClient.send(args[0], port, args[2], SecureSockets.of(properties())));
         } catch (IOException | IllegalArgumentException refused) {
