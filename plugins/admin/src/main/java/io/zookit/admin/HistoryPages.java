@@ -110,7 +110,9 @@ final class HistoryPages implements PluginPages {
             return error(UNAVAILABLE, "History is disabled by admin.snapshot.enabled=false.");
         }
         HistoryAccess history = running.history()
-                .orElseThrow(() -> new ServerBusyException("The storage plugin of this server keeps no history."));
+                .orElseThrow(
+                        () -> new ServerBusyException("History needs the module history, which this distribution omits."
+                                + " Remove the line -history from its plugin list."));
         Map<String, String> parameters = request.parameters();
         Map<String, @Nullable Object> fields =
                 switch (request.path().substring(PATH.length())) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class HistoryPagesTest {
     private int accesses;
 
-    /** A server whose storage keeps no history. */
+    /** A server without the module history. */
     private final class Server implements WatchedServer, StateAccess {
         @Override
         public Optional<HistoryAccess> history() {

@@ -57,14 +57,31 @@ final class MemberRound {
                 .toList();
     }
 
-    /** Returns a member's result, which is empty if the member is missing. */
+    /**
+     * Returns a member's result, which is empty if the member is missing.
+     *
+     * @throws QueryException if every member omits the module that the query needs
+     */
     Fields ask(long serverId, MemberQuery query) throws InterruptedException {
         try {
             return missing.containsKey(serverId) ? new Fields() : run(channel, serverId, query);
         } catch (QueryException failed) {
             missing.put(serverId, String.valueOf(failed.getMessage()));
+            if (ids().stream().allMatch(this::omitsModule)) {
+                throw cannotRespond(serverId);
+            }
             return new Fields();
         }
+    }
+
+    /** Returns whether a member is missing because it omits the module that a query needs. */
+    boolean omitsModule(long serverId) {
+        return QueryException.isModuleOmitted(missing.getOrDefault(serverId, ""));
+    }
+
+    /** Returns the failure of a command that needs a missing member. */
+    QueryException cannotRespond(long serverId) {
+        return new QueryException("Server " + serverId + " cannot respond, because " + missing.get(serverId) + ".");
     }
 
     /** Returns the reason for each missing member. */

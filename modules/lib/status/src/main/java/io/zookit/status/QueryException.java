@@ -7,4 +7,13 @@ public final class QueryException extends RuntimeException {
     QueryException(String message) {
         super(message, null, false, false);
     }
+
+    /** Returns whether the server's distribution omits the module that the query needs, so that a retry cannot succeed. */
+    public boolean isModuleOmitted() {
+        return isModuleOmitted(String.valueOf(getMessage()));
+    }
+
+    static boolean isModuleOmitted(String reason) {
+        return reason.startsWith("its distribution omits the module ");
+    }
 }

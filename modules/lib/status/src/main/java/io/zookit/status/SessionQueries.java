@@ -122,7 +122,9 @@ public final class SessionQueries {
         try {
             found = MemberRound.run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(Kind.OWNER, 0, path));
         } catch (QueryException failed) {
-            throw new QueryException(Escapes.unprintable(path) + ": " + failed.getMessage() + ".");
+            String subject =
+                    failed.isModuleOmitted() ? "The server cannot respond, because " : Escapes.unprintable(path) + ": ";
+            throw new QueryException(subject + failed.getMessage() + ".");
         }
         List<Fields> contenders = found.rows("contenders");
         Set<String> ids = contenders.stream().map(each -> each.text(SESSION)).collect(Collectors.toSet());
@@ -172,7 +174,9 @@ public final class SessionQueries {
         long member = responsible.get(0);
         List<Fields> found =
                 round.ask(member, new MemberQuery(Kind.SESSION, id)).rows(SESSIONS);
-        if (found.isEmpty()) {
+        if (round.omitsModule(member)) {
+            throw round.cannotRespond(member);
+        } else if (found.isEmpty()) {
             return round.missing().isEmpty() ? Progress.ENDED : Progress.PENDING;
         }
         session.put("local", found.get(0).flag("local"));

@@ -76,7 +76,7 @@ final class EnsembleHistory implements AutoCloseable {
             return query(session, query);
         } catch (QueryException failed) {
             throw new UnavailableException("Cannot read the history of server " + member + ": " + Console.reason(failed)
-                    + ". Repeat the command.");
+                    + (failed.isModuleOmitted() ? "." : ". Repeat the command."));
         } catch (ToolException failed) {
             throw failed.exitCode() == ExitCodes.INVALID
                     ? failed
