@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Two fresh standalone servers with the same configuration: ours in this process, Apache ZooKeeper in one of its own. */
+/** Two fresh standalone servers with the same configuration: an {@link OwnServer}, and Apache ZooKeeper in a separate process. */
 final class ServerPair implements AutoCloseable {
     /** What no session can be shorter than. */
     static final int SESSION_TIMEOUT_MILLIS_MIN = 100_000;
@@ -51,7 +51,7 @@ final class ServerPair implements AutoCloseable {
         apache.awaitServing();
         try {
             return new ServerPair(directory, OwnServer.start(directory, settings), apache);
-        } catch (RuntimeException | Error failure) {
+        } catch (IOException | RuntimeException | Error failure) {
             apache.close();
             throw failure;
         }
@@ -89,7 +89,7 @@ final class ServerPair implements AutoCloseable {
         }
     }
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
