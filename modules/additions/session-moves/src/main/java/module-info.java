@@ -5,6 +5,6 @@ module io.zookit.moves {
 
     exports io.zookit.moves;
 
-    provides io.zookit.node.SessionMoves with
+    provides io.zookit.node.SessionMoves.Provider with
             io.zookit.moves.SessionMovesProvider;
 }

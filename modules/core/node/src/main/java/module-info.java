@@ -5,7 +5,7 @@ module io.zookit.node {
 
     exports io.zookit.node;
 
-    uses io.zookit.node.SessionMoves;
+    uses io.zookit.node.SessionMoves.Provider;
     uses io.zookit.operator.Diagnostics.Provider;
     uses io.zookit.operator.HistoryJobs.Provider;
 }

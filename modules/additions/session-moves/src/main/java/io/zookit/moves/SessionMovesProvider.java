@@ -8,26 +8,34 @@ import io.zookit.node.SessionMoves;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/** Provides session moves to one server. */
-public final class SessionMovesProvider implements SessionMoves {
-    private @Nullable MoveHistory history;
-
+/** Provides session moves to a server. */
+public final class SessionMovesProvider implements SessionMoves.Provider {
     /** Called by {@link java.util.ServiceLoader}. */
     public SessionMovesProvider() {}
 
     @Override
-    public MoveLog createLog() {
-        history = new MoveHistory(new DataTree(new TreeOptions(false, false)));
-        return history;
+    public SessionMoves forMember() {
+        return new MemberMoves();
     }
 
     @Override
-    public Relays createRelays(PipelineCore core, @Nullable Member member, GatewayTrust trust) {
-        RelayMoves moves =
-                member == null ? null : new RelayMoves(core, member, Objects.requireNonNull(history, "history"));
-        return new ServerRelays(core, member, moves, trust);
+    public Relays forStandalone(PipelineCore core, GatewayTrust trust) {
+        return new ServerRelays(core, null, null, trust);
+    }
+
+    private static final class MemberMoves implements SessionMoves {
+        /** The recovery resets it to the member's tree. */
+        private final MoveHistory history = new MoveHistory(new DataTree(new TreeOptions(false, false)));
+
+        @Override
+        public MoveLog log() {
+            return history;
+        }
+
+        @Override
+        public Relays createRelays(PipelineCore core, Member member, GatewayTrust trust) {
+            return new ServerRelays(core, member, new RelayMoves(core, member, history), trust);
+        }
     }
 }

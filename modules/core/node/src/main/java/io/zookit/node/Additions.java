@@ -5,16 +5,16 @@ import io.zookit.operator.HistoryJobs;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** The optional modules of one server. A module is used if its jar is present. */
+/** The optional modules of a server. A module is used if its jar is present. */
 public record Additions(
-        Optional<SessionMoves> sessionMoves,
+        Optional<SessionMoves.Provider> sessionMoves,
         Optional<Diagnostics.Provider> diagnostics,
         Optional<HistoryJobs.Provider> history) {
     /** Finds the modules on the module path or the class path. */
     public static Additions find() {
         ClassLoader loader = Additions.class.getClassLoader();
         return new Additions(
-                ServiceLoader.load(SessionMoves.class, loader).findFirst(),
+                ServiceLoader.load(SessionMoves.Provider.class, loader).findFirst(),
                 ServiceLoader.load(Diagnostics.Provider.class, loader).findFirst(),
                 ServiceLoader.load(HistoryJobs.Provider.class, loader).findFirst());
     }

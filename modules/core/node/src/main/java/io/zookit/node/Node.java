@@ -4,7 +4,6 @@ import io.zookit.integrity.DataState;
 import io.zookit.member.Member;
 import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.member.state.EnsembleOptions;
-import io.zookit.member.state.MoveLog;
 import io.zookit.operator.Diagnostics;
 import io.zookit.operator.GrantReload;
 import io.zookit.operator.MemberController;
@@ -61,41 +60,44 @@ public final class Node implements AutoCloseable {
      * @throws io.zookit.spi.storage.StorageException if the state cannot be recovered
      */
     public Node(PipelineParts parts, OperatorParts operatorParts, Additions additions, NodeOptions options) {
-        EnsembleOptions ensemble = parts.consensus() instanceof EnsembleConsensus
-                ? options.ensemble().get()
-                : null;
-        SessionMoves moves = additions.sessionMoves().orElse(null);
-        MoveLog moveLog = ensemble == null ? null : moves == null ? MoveLog.NONE : moves.createLog();
+        SessionMoves.Provider relaySupport = additions.sessionMoves().orElse(SessionMoves.Provider.OMITTED);
+        boolean isMember = parts.consensus() instanceof EnsembleConsensus;
+        SessionMoves moves = isMember ? relaySupport.forMember() : null;
 
-        StateLoader loader = new StateLoader(parts, options.pipeline(), moveLog == null ? TxnHistory.NONE : moveLog);
+        StateLoader loader = new StateLoader(parts, options.pipeline(), moves == null ? TxnHistory.NONE : moves.log());
         Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(loader::load);
         recoveryText = recovered.text();
-        ServerContext server = loader.context(recovered, ensemble == null ? new ServerRole() : Member.newRole());
+        ServerContext server = loader.context(recovered, isMember ? Member.newRole() : new ServerRole());
         AccessPlugins access = new AccessPlugins(parts, options.pipeline().skipAcl());
         long serverId = options.pipeline().machine().serverId();
         Diagnostics diagnostics = additions
                 .diagnostics()
                 .map(provider -> provider.create(server, access.users(), serverId))
                 .orElse(Diagnostics.OMITTED);
-        ConsensusHooks hooks = ensemble == null
-                ? ConsensusHooks.standalone(options.reconfigEnabled())
-                : Member.hooks((EnsembleConsensus) parts.consensus(), ensemble);
-        core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);
 
         Replication replication;
-        if (ensemble == null) {
+        MemberController controller = null;
+        if (moves == null) {
+            ConsensusHooks hooks = ConsensusHooks.standalone(options.reconfigEnabled());
+            core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);
             Standalone standalone = new Standalone(core);
             member = null;
             replication = standalone;
+            relays = relaySupport.forStandalone(core, options.gateways());
             view = new StateView(core, standalone);
         } else {
-            member = new Member(core, ensemble, loader, recovered, Objects.requireNonNull(moveLog));
+            EnsembleOptions ensemble = Objects.requireNonNull(options.ensemble(), "the options of a member");
+            ConsensusHooks hooks = Member.hooks((EnsembleConsensus) parts.consensus(), ensemble);
+            core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);
+            member = new Member(core, ensemble, loader, recovered, moves.log());
             replication = member;
+            relays = moves.createRelays(core, member, options.gateways());
+            controller = new MemberController(core, member, this::dismiss);
             view = new StateView(core, member);
         }
-        relays = moves == null ? Relays.NONE : moves.createRelays(core, member, options.gateways());
-        MemberController controller = member == null ? null : new MemberController(core, member, this::dismiss);
-        operators = new Operators(core, replication, controller, diagnostics, operatorParts, recovered);
+
+        boolean acceptsRelays = additions.sessionMoves().isPresent();
+        operators = new Operators(core, replication, controller, diagnostics, acceptsRelays, operatorParts, recovered);
 
         List<TimedTask> timers = new ArrayList<>(relays.timers());
         timers.addAll(operators.timers());

@@ -3,13 +3,29 @@ package io.zookit.node;
 import io.zookit.member.Member;
 import io.zookit.member.state.MoveLog;
 import io.zookit.pipeline.PipelineCore;
-import org.jspecify.annotations.Nullable;
 
-/** The service of the module {@code session-moves}. Each server has its own instance. */
+/** Lets relays move their sessions to and from one member. The module {@code session-moves} provides it. The defaults move nothing. */
 public interface SessionMoves {
-    /** Creates the history of a member, before its recovery. */
-    MoveLog createLog();
+    /** The service of the module. */
+    interface Provider {
+        Provider OMITTED = new Provider() {};
 
-    /** @param member the member that has the log of {@link #createLog}, or {@code null} on a standalone server */
-    Relays createRelays(PipelineCore core, @Nullable Member member, GatewayTrust trust);
+        default SessionMoves forMember() {
+            return new SessionMoves() {};
+        }
+
+        /** Returns the relays of a standalone server, which use the protocol but stay where they are. */
+        default Relays forStandalone(PipelineCore core, GatewayTrust trust) {
+            return Relays.NONE;
+        }
+    }
+
+    /** Returns the history that the member keeps, starting with its recovery. */
+    default MoveLog log() {
+        return MoveLog.NONE;
+    }
+
+    default Relays createRelays(PipelineCore core, Member member, GatewayTrust trust) {
+        return Relays.NONE;
+    }
 }

@@ -5,6 +5,7 @@ import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.stage.reply.RequestObserver;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.metrics.CommandAnswer;
+import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.util.Map;
 
@@ -20,11 +21,11 @@ public interface Diagnostics extends RequestObserver {
 
     /** Returns the response to the admin command {@code top}. */
     default CommandAnswer top(Map<String, String> parameters) {
-        return CommandAnswer.failed("The server cannot respond, because " + MemberQueries.omitted("diagnostics"));
+        return CommandAnswer.failed("The server cannot respond, because " + QueryException.omitted("diagnostics"));
     }
 
     /** Executes a query about load or sessions, and returns the fields of its result. */
     default Map<String, ?> execute(MemberQuery query, SessionRoute sessions) {
-        return MemberQueries.failure(MemberQueries.omitted("diagnostics"));
+        return MemberQueries.failure(QueryException.omitted("diagnostics"));
     }
 }

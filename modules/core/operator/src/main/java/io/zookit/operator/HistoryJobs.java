@@ -4,6 +4,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.HistoryAccess;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public interface HistoryJobs extends MemberJob {
 
     /** Refuses every query. */
     HistoryJobs OMITTED = (query, output) -> {
-        throw new UnsupportedOperationException(MemberQueries.omitted("history"));
+        throw new UnsupportedOperationException(QueryException.omitted("history"));
     };
 
     /** The service that creates the history of a server. */

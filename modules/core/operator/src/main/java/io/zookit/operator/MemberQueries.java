@@ -181,11 +181,6 @@ public final class MemberQueries implements QueryControl, TimedTask {
                 : encode(failure("its result exceeds " + RESULT_BYTES_MAX + " bytes"));
     }
 
-    /** Returns the reason, as a clause about the server, why a request fails that needs an omitted module. */
-    static String omitted(String module) {
-        return "its distribution omits the module " + module + " (the line -" + module + " of its plugin list)";
-    }
-
     /** Returns the result of a query that has failed. The reason is a clause about the server. */
     public static Map<String, ?> failure(String reason) {
         return Map.of("error", reason);

@@ -29,7 +29,7 @@ final class MemberStatusReport {
         MemberStatus.Builder status = MemberStatus.builder()
                 .set(Field.STATE, (facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS).text())
                 .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
-                .set(Field.RELAY, "true")
+                .set(Field.RELAY, facts.acceptsRelays() ? "true" : null)
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
                 .set(Field.COMMIT, facts.core().options.machine().commit())
                 .set(Field.ZXID, facts.lastZxid())

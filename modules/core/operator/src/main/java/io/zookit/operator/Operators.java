@@ -42,12 +42,14 @@ public final class Operators implements CommandHandler, AutoCloseable {
      * Builds the components without starting a thread.
      *
      * @param ensemble the controls of a member, or {@code null} on a standalone server
+     * @param acceptsRelays whether the status tells gateways that this server supports their protocol
      */
     public Operators(
             PipelineCore core,
             Replication replication,
             @Nullable MemberController ensemble,
             Diagnostics diagnostics,
+            boolean acceptsRelays,
             OperatorParts given,
             Recovery.Recovered<SessionRecovery> recovered) {
         PipelineParts parts = core.parts;
@@ -58,6 +60,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
                 given.version(),
                 ensemble == null ? null : new EnsembleMemberFacts(ensemble, parts.clock()),
                 diagnostics,
+                acceptsRelays,
                 new Metrics(core.server.statistics(), core.violations),
                 new PipelineMetrics(parts.clock(), recovered));
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =

@@ -47,6 +47,7 @@ record PipelineFacts(
         String version,
         @Nullable EnsembleMemberFacts ensemble,
         Diagnostics diagnostics,
+        boolean acceptsRelays,
         Metrics metrics,
         PipelineMetrics pipelineMetrics)
         implements ServerFacts {

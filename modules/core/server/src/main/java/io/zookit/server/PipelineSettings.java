@@ -23,6 +23,8 @@ import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.MemoryBudget;
+import io.zookit.spi.consensus.Consensus;
+import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.storage.StorageSelection;
 import java.util.List;
 import java.util.Set;
@@ -43,9 +45,12 @@ final class PipelineSettings {
 
     private PipelineSettings() {}
 
-    static NodeOptions ofNode(Config config, Machine machine) {
+    static NodeOptions ofNode(Config config, Machine machine, Consensus consensus) {
         return new NodeOptions(
-                of(config, machine), () -> ensemble(config), config.reconfigEnabled(), TrustedGateways.of(config));
+                of(config, machine),
+                consensus instanceof EnsembleConsensus ? ensemble(config) : null,
+                config.reconfigEnabled(),
+                TrustedGateways.of(config));
     }
 
     /** @param machine the process and host information that four-letter commands report */

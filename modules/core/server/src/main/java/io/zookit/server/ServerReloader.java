@@ -94,7 +94,7 @@ final class ServerReloader implements ConfigReloader {
         Optional<LowerDataLimit> lower;
         try {
             Runnable replacePlugins = plugins.prepareReload(after);
-            NodeOptions options = PipelineSettings.ofNode(after, machine);
+            NodeOptions options = PipelineSettings.ofNode(after, machine, plugins.consensus());
             lower = node.lowerDataLimit(options);
             if (!dryRun && !applied.isEmpty()) {
                 node.reload(

@@ -403,7 +403,8 @@ public final class ZookitServer implements AutoCloseable {
         ServerMachine machine = machine(inEffect::get, identity, plugins);
         OperatorParts operators =
                 new OperatorParts(ServerVersion.text(), PipelineSettings.words(config), reloader(), history);
-        Node node = new Node(parts, operators, additions, PipelineSettings.ofNode(config, machine));
+        Node node =
+                new Node(parts, operators, additions, PipelineSettings.ofNode(config, machine, plugins.consensus()));
         try {
             secret.save(repair.storage().values());
         } catch (RuntimeException failure) {

@@ -4,6 +4,8 @@ package io.zookit.status;
 public final class QueryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private static final String OMITTED = "its distribution omits the module ";
+
     QueryException(String message) {
         super(message, null, false, false);
     }
@@ -13,7 +15,12 @@ public final class QueryException extends RuntimeException {
         return isModuleOmitted(String.valueOf(getMessage()));
     }
 
+    /** Returns the reason, as a clause about the server, why a query fails that needs an omitted module. */
+    public static String omitted(String module) {
+        return OMITTED + module + " (the line -" + module + " of its plugin list)";
+    }
+
     static boolean isModuleOmitted(String reason) {
-        return reason.startsWith("its distribution omits the module ");
+        return reason.startsWith(OMITTED);
     }
 }

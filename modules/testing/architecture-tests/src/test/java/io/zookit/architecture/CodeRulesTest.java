@@ -43,6 +43,7 @@ class CodeRulesTest {
             "io.zookit.gateway.Main",
             "io.zookit.takeover.Main",
             "io.zookit.shell.Main",
+            "io.zookit.launchers.Tools",
             "io.zookit.tck.ServerProcess",
             "io.zookit.tck.StorageProcess");
 

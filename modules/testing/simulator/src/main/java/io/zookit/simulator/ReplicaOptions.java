@@ -41,7 +41,7 @@ final class ReplicaOptions {
     static NodeOptions of(SimulationOptions options, long serverId) {
         return new NodeOptions(
                 pipeline(options, serverId),
-                Deployment.of(options)::ensembleOptions,
+                Deployment.of(options).ensembleOptions(),
                 options.faults().contains(Fault.RECONFIG),
                 new GatewayTrust(List.of(Access.identity(GatewayScenario.TRUSTED)), false));
     }

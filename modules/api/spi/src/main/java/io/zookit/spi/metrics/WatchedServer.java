@@ -63,7 +63,7 @@ public interface WatchedServer {
         return Optional.empty();
     }
 
-    /** Returns the change history. Empty while the server recovers its stored data, or if its storage keeps no history. */
+    /** Returns the change history. Empty while the server recovers its stored data, or if its distribution omits the module. */
     default Optional<HistoryAccess> history() {
         return Optional.empty();
     }
