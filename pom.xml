@@ -61,6 +61,7 @@
         <module>modules/tools/takeover</module>
         <module>modules/tools/launchers</module>
         <module>modules/testing/tck</module>
+        <module>modules/testing/pipeline-fixtures</module>
         <module>modules/testing/local-server</module>
         <module>modules/testing/apache-server</module>
         <module>plugins</module>
@@ -634,7 +635,7 @@
                         <skipAttach>true</skipAttach>
                         <includeProvidedScope>false</includeProvidedScope>
                         <!-- Test support; not part of any distribution. -->
-                        <excludeArtifactId>zookit-tck,zookit-local-server,zookit-apache-server</excludeArtifactId>
+                        <excludeArtifactId>zookit-tck,zookit-pipeline-fixtures,zookit-local-server,zookit-apache-server</excludeArtifactId>
                     </configuration>
                 </plugin>
             </plugins>

@@ -19,5 +19,17 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-node</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-pipeline-fixtures</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-auth-ip</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -19,5 +19,11 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-pipeline</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-pipeline-fixtures</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

@@ -32,13 +32,15 @@ class PipelineSettingsTest {
     void clientsAreHeldForHalfATickUnlessConfigured() {
         assertEquals(
                 1_500,
-                PipelineSettings.of(config("tickTime", 3_000), Machine.UNKNOWN)
+                PipelineSettings.ofNode(config("tickTime", 3_000), Machine.UNKNOWN)
                         .ensemble()
+                        .get()
                         .leaderWaitMillis());
         assertEquals(
                 5_000,
-                PipelineSettings.of(config("session.electionHoldMillis", 5_000), Machine.UNKNOWN)
+                PipelineSettings.ofNode(config("session.electionHoldMillis", 5_000), Machine.UNKNOWN)
                         .ensemble()
+                        .get()
                         .leaderWaitMillis());
     }
 

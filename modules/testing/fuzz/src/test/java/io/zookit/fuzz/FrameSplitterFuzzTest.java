@@ -13,12 +13,14 @@ import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
+import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.pipeline.schedule.RequestEvent;
 import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.pipeline.stage.decode.DecodeStage;
+import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import io.zookit.pipeline.stage.decode.PendingCommand;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ServerRole;
@@ -63,8 +65,10 @@ class FrameSplitterFuzzTest {
             ring,
             new Operations(),
             new FourLetterCommands(Set.of()),
+            ProtocolSelector.PLAIN,
+            LargeWriteGate.OPEN,
             authenticate,
-            new ServerRole(true),
+            new ServerRole(),
             ServerClock.system(),
             FRAME_BYTES_MAX,
             memory,

@@ -3,7 +3,7 @@ package io.zookit.monitoring.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.monitoring.usage.HeavyHitters.Hit;
+import io.zookit.monitoring.metrics.HeavyHitters.Hit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

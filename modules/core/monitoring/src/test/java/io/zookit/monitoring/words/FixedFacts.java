@@ -1,14 +1,9 @@
 package io.zookit.monitoring.words;
 
+import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.monitoring.metrics.Measurements;
-import io.zookit.monitoring.usage.ConnectionWatchCount;
-import io.zookit.monitoring.usage.UsageSamples;
-import io.zookit.operation.AccessControl;
-import io.zookit.operation.UserNames;
+import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
-import io.zookit.tree.DataTree;
-import io.zookit.tree.TreeOptions;
-import io.zookit.watch.WatchTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +29,8 @@ public final class FixedFacts implements ServerFacts {
     public @Nullable ProposalSizes proposalSizes;
 
     public @Nullable Map<Long, List<Long>> localSessions;
+
+    public FixedFacts() {}
 
     @Override
     public boolean isDraining() {
@@ -209,16 +206,7 @@ public final class FixedFacts implements ServerFacts {
     }
 
     @Override
-    public UsageSamples usage() {
-        AccessControl access = new AccessControl(Map.of(), true);
-        DataTree tree = new DataTree(new TreeOptions(false, false, 1));
-        return new UsageSamples(new UserNames(access), () -> tree, new WatchTable<>(1), 0);
-    }
-
-    @Override
-    public Stream<ConnectionWatchCount> watchers() {
-        return Stream.of(
-                new ConnectionWatchCount("10.0.0.1", List.of("digest:bob"), 3),
-                new ConnectionWatchCount("10.0.0.2", List.of("digest:bob", "x509:CN=app"), 4));
+    public CommandAnswer top(Map<String, String> parameters) {
+        return new ResponseFields().answer();
     }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.ManualClock;
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Id;
-import io.zookit.pipeline.ManualClock;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
 import io.zookit.spi.transport.PeerFacts;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.operation.Request;
-import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.stage.accept.HandshakeTimeouts;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** A closed connection must not keep memory for which it is no longer charged. */
 class ClosedConnectionMemoryTest {
-    private final PipelineFixture fixture = new PipelineFixture();
-    private final ClientConnection connection = new PipelineFixture.Client().connection;
+    private final StandaloneFixture fixture = new StandaloneFixture();
+    private final ClientConnection connection = new StandaloneFixture.Client().connection;
 
     @Test
     void identitiesAndTheirChargeEndWithTheLastRequest() {
@@ -38,7 +38,7 @@ class ClosedConnectionMemoryTest {
 
     @Test
     void theHandshakeTimeoutDoesNotKeepItBehindASilentConnection() {
-        ClientConnection silent = new PipelineFixture.Client().connection;
+        ClientConnection silent = new StandaloneFixture.Client().connection;
         HandshakeTimeouts timeouts = new HandshakeTimeouts(
                 new ArrayDeque<>(List.of(silent, connection)), 1_000, any -> false, fixture.server.statistics());
 

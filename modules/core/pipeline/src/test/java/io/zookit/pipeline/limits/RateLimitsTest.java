@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.ManualClock;
 import io.zookit.model.Id;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.Limit;
 import io.zookit.operation.RequestBody;
 import io.zookit.operation.UserNames;
-import io.zookit.pipeline.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,29 +1,28 @@
 package io.zookit.pipeline.schedule;
 
+import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.Requests;
 import io.zookit.model.OpCode;
-import io.zookit.model.Txn;
 import io.zookit.operation.Limit;
 import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
-import io.zookit.pipeline.PipelineFixture;
-import io.zookit.pipeline.PipelineFixture.Client;
-import io.zookit.pipeline.auth.IdentityTickets;
+import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.StandaloneFixture;
+import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.cycle.SlowClients;
-import io.zookit.pipeline.session.RelayTickets;
 import io.zookit.pipeline.stage.decode.PausedConnections;
 import io.zookit.pipeline.stage.prepare.PrepareStage;
 import io.zookit.pipeline.stage.prepare.StartConditions;
-import io.zookit.session.SessionPasswords;
+import io.zookit.pipeline.stage.prepare.WriteRoute;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
-import io.zookit.wire.JuteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestSchedulerTest {
     private static final int MEGABYTE = 1 << 20;
 
-    private final PipelineFixture fixture = new PipelineFixture();
+    private final StandaloneFixture fixture = new StandaloneFixture();
     private final OutboundBufferTracker unread = fixture.replies.unread();
     private boolean electing;
 
@@ -62,29 +61,32 @@ class RequestSchedulerTest {
             fixture.runQueue,
             fixture.proposals,
             fixture.tracker,
-            fixture.responses,
+            fixture.core.reads,
             unread,
             fixture.memory,
             clock,
             fixture.violations,
-            connection -> electing);
+            new WriteRoute() {
+                @Override
+                public void write(ClientConnection connection, WriteRequest<?> request) {
+                    throw new AssertionError("only the router writes");
+                }
+
+                @Override
+                public void sync(ClientConnection connection, Request request) {
+                    throw new AssertionError("only the router syncs");
+                }
+
+                @Override
+                public boolean holdsRequests(ClientConnection connection) {
+                    return electing;
+                }
+            });
     private final RequestScheduler scheduler = new RequestScheduler(
             fixture.runQueue,
-            new PrepareStage(
-                    conditions,
-                    fixture.connects,
-                    new RelayTickets(
-                            new IdentityTickets(SessionPasswords.compatible(), clock, List.of()),
-                            List.of(),
-                            fixture.replies,
-                            clock),
-                    fixture.router,
-                    fixture.responses,
-                    fixture.replies,
-                    fixture.memory,
-                    fixture.violations),
+            new PrepareStage(conditions, fixture.connects, fixture.router, fixture.responses, fixture.replies),
             clock);
-    private final PausedConnections paused = new PausedConnections(fixture.memory);
+    private final PausedConnections paused = new PausedConnections(fixture.memory, fixture.standalone.largeWrites());
     private final SlowClients slowClients =
             new SlowClients(unread, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);
     private final List<ClientConnection> emptied = new ArrayList<>();
@@ -103,29 +105,26 @@ class RequestSchedulerTest {
     }
 
     private void send(Client client, OpCode code, byte[] body) {
-        Request request = PipelineFixture.request(code, ++xid, body);
+        Request request = Requests.request(code, ++xid, body);
         fixture.memory.chargeRequest(client.connection.memory(), request.heapBytes());
         client.connection.queue().add(request);
         fixture.runQueue.wake(client.connection);
     }
 
     private void read(Client client, OpCode code, String path, int times) {
-        JuteWriter body = new JuteWriter(16);
-        body.writeString(path);
-        body.writeBoolean(false);
         for (int i = 0; i < times; i++) {
-            send(client, code, body.toByteArray());
+            send(client, code, Requests.read(path, false));
         }
     }
 
     private void write(Client client, int times) {
         for (int i = 0; i < times; i++) {
-            send(client, OpCode.CREATE, PipelineFixture.create("/n" + xid, false));
+            send(client, OpCode.CREATE, Requests.create("/n" + xid, false));
         }
     }
 
     private void create(String path, int dataBytes) {
-        send(open(), OpCode.CREATE, PipelineFixture.create(path, false, dataBytes));
+        send(open(), OpCode.CREATE, Requests.create(path, false, dataBytes));
         cycle();
         fixture.commit();
     }
@@ -151,12 +150,12 @@ class RequestSchedulerTest {
         client.connection.session().onLeaseRenewed(client.connection, Long.MAX_VALUE / 2);
         for (int i = 0; i < writes; i++) {
             Operation<?> create = new Operations().find(OpCode.CREATE.code());
-            ByteBuffer body = ByteBuffer.wrap(PipelineFixture.create("/n" + i, false));
+            ByteBuffer body = ByteBuffer.wrap(Requests.create("/n" + i, false));
             receive(client, Request.decode(create, i, body, fixture.clock.monotonicNanos(), true));
         }
         receive(client, fixture.receive(OpCode.PING));
         assertEquals(0, responses(client));
-        fixture.clock.forward(PipelineFixture.TIMEOUT_MILLIS / 4);
+        fixture.clock.forward(TIMEOUT_MILLIS / 4);
         receive(client, fixture.receive(OpCode.PING));
         assertEquals(1, responses(client));
 
@@ -219,23 +218,10 @@ class RequestSchedulerTest {
     }
 
     @Test
-    void aLearnerForwardsWritesBehindAnyBacklogOfTheLeadersTransactions() {
-        Client client = open();
-        fixture.role.become(Role.FOLLOWING, 1);
-        fixture.sessions.retain(client.connection, true);
-        for (int i = 0; i < 500; i++) {
-            fixture.logFromLeader(77, i, new Txn.Rejected(-1));
-        }
-        write(client, 1);
-        cycle();
-        assertEquals(1, client.connection.forwardedWrites().size());
-    }
-
-    @Test
     void largeTransactionsLimitTheProposalsByTheirMemory() {
         Client writer = open();
         for (int i = 0; i < 20; i++) {
-            send(writer, OpCode.CREATE, PipelineFixture.create("/n" + i, false, MEGABYTE / 4));
+            send(writer, OpCode.CREATE, Requests.create("/n" + i, false, MEGABYTE / 4));
         }
         cycle();
         assertEquals(2, fixture.proposals.queue().size());
@@ -250,7 +236,7 @@ class RequestSchedulerTest {
     @Test
     void readsBehindAWriteAreExecutedOnlyAsFastAsTheClientReads() {
         Client client = open();
-        send(client, OpCode.CREATE, PipelineFixture.create("/a", false, 30_000));
+        send(client, OpCode.CREATE, Requests.create("/a", false, 30_000));
         read(client, OpCode.GET_DATA, "/a", 200);
         write(client, 1);
         int cycles = 0;

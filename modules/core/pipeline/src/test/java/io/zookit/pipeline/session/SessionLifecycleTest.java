@@ -1,16 +1,17 @@
 package io.zookit.pipeline.session;
 
+import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.Requests;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
-import io.zookit.model.TxnHeader;
-import io.zookit.pipeline.PipelineFixture;
-import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.StandaloneFixture;
+import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.session.Session;
 import io.zookit.spi.consensus.Role;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** What waits for credits may be over when its turn comes. */
 class SessionLifecycleTest {
-    private final PipelineFixture fixture = new PipelineFixture();
+    private final StandaloneFixture fixture = new StandaloneFixture();
 
     @BeforeEach
     void lead() {
@@ -43,13 +44,7 @@ class SessionLifecycleTest {
         fixture.connects.connect(
                 second.connection,
                 new ConnectRequest(
-                        0,
-                        0,
-                        PipelineFixture.TIMEOUT_MILLIS,
-                        sessionId,
-                        fixture.passwords.password(sessionId),
-                        false,
-                        false));
+                        0, 0, TIMEOUT_MILLIS, sessionId, fixture.passwords.password(sessionId), false, false));
         assertNull(session(sessionId).connection());
     }
 
@@ -63,8 +58,7 @@ class SessionLifecycleTest {
     private int agreed(int protocolVersion) {
         Client client = new Client();
         fixture.connects.connect(
-                client.connection,
-                new ConnectRequest(protocolVersion, 0, PipelineFixture.TIMEOUT_MILLIS, 0, new byte[0], true, false));
+                client.connection, new ConnectRequest(protocolVersion, 0, TIMEOUT_MILLIS, 0, new byte[0], true, false));
         return client.connection.handshake().protocolVersion();
     }
 
@@ -78,9 +72,9 @@ class SessionLifecycleTest {
         fixture.commit();
         fixture.write(client, OpCode.CLOSE_SESSION, new byte[0]);
         for (int i = 0; fixture.proposals.hasCreditForRemoval(); i++) {
-            fixture.write(client, OpCode.CREATE, PipelineFixture.create("/" + i, false));
+            fixture.write(client, OpCode.CREATE, Requests.create("/" + i, false));
         }
-        fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
+        fixture.pass(2 * TIMEOUT_MILLIS);
         fixture.commit();
         long last = fixture.proposals.lastZxid();
         fixture.pass(0);
@@ -90,13 +84,10 @@ class SessionLifecycleTest {
     /** What {@code extendedTypesEnabled=true} has let clients make is there after a start without it. */
     @Test
     void ttlZnodesAreNotTakenForThoseOfASessionThatIsOver() {
-        TxnHeader header = fixture.propose.nextHeader(1, 0);
-        fixture.propose.propose(
-                header, new Txn.Create(OpCode.CREATE_TTL, "/ttl", null, Acl.OPEN_UNSAFE, false, 60_000, 1));
-        fixture.commit();
+        fixture.commit(new Txn.Create(OpCode.CREATE_TTL, "/ttl", null, Acl.OPEN_UNSAFE, false, 60_000, 1));
         assertEquals(1, fixture.state.tree().ephemeralsBySession().size());
         long last = fixture.proposals.lastZxid();
-        fixture.sessions.lead(fixture.clock.monotonicMillis());
+        fixture.tracker.begin(fixture.clock.monotonicMillis());
         fixture.pass(0);
         assertEquals(last, fixture.proposals.lastZxid());
     }
@@ -108,9 +99,9 @@ class SessionLifecycleTest {
         Client busy = fixture.open();
         fixture.commit();
         for (int i = 0; fixture.proposals.hasCredit(); i++) {
-            fixture.write(busy, OpCode.CREATE, PipelineFixture.create("/" + i, false));
+            fixture.write(busy, OpCode.CREATE, Requests.create("/" + i, false));
         }
-        fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
+        fixture.pass(2 * TIMEOUT_MILLIS);
         assertTrue(session(silent.sessionId()).isClosing());
     }
 
@@ -120,35 +111,11 @@ class SessionLifecycleTest {
         Client client = fixture.open();
         fixture.commit();
         client.connection.input().paused(true);
-        fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
+        fixture.pass(2 * TIMEOUT_MILLIS);
         assertFalse(session(client.sessionId()).isClosing());
         client.connection.input().paused(false);
-        fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
+        fixture.pass(2 * TIMEOUT_MILLIS);
         assertTrue(session(client.sessionId()).isClosing());
-    }
-
-    /** Learners have not been asked for signs of life while the leader stood still. */
-    @Test
-    void aSessionAtALearnerOutlivesAPauseOfTheLeader() {
-        Client client = fixture.open();
-        fixture.commit();
-        fixture.lose(client);
-        long sessionId = client.sessionId();
-        fixture.pass(PipelineFixture.TIMEOUT_MILLIS + 5_000);
-        assertFalse(session(sessionId).isClosing());
-        fixture.pass(PipelineFixture.TIMEOUT_MILLIS + 10);
-        assertTrue(session(sessionId).isClosing());
-    }
-
-    /** Its older requests would otherwise be carried out after newer ones, once the later connection is gone too. */
-    @Test
-    void connectionWhoseSessionMovedSubmitsNoMoreRequests() {
-        Client first = fixture.open();
-        fixture.commit();
-        Client second = fixture.resume(first.sessionId());
-        assertTrue(fixture.owns(second.connection));
-        fixture.lose(second);
-        assertFalse(fixture.owns(first.connection));
     }
 
     @Test
@@ -157,9 +124,9 @@ class SessionLifecycleTest {
         Client busy = fixture.open();
         fixture.commit();
         for (int i = 0; fixture.proposals.hasCreditForRemoval(); i++) {
-            fixture.write(busy, OpCode.CREATE, PipelineFixture.create("/" + i, false));
+            fixture.write(busy, OpCode.CREATE, Requests.create("/" + i, false));
         }
-        fixture.pass(2 * PipelineFixture.TIMEOUT_MILLIS);
+        fixture.pass(2 * TIMEOUT_MILLIS);
         fixture.touch(silent);
         fixture.commit();
         fixture.pass(0);

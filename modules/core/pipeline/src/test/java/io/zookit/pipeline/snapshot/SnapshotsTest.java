@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.fixtures.NearlyFullStorage;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.PersistedStat;
@@ -18,13 +19,13 @@ import io.zookit.persistence.LearnerSnapshot;
 import io.zookit.persistence.ReplayBudget;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
-import io.zookit.pipeline.NearlyFullStorage;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.pipeline.thread.Workers;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.ServerClock;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -276,14 +278,15 @@ class SnapshotsTest {
             return new CountingWriter((Long) arguments[0]);
         });
         Storage storage = answering(Storage.class, arguments -> store);
-        ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
+        ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
         return new Snapshots(
-                new ServerContext(state, new ServerRole(true), new SteppingClock(), new Statistics(), null),
+                new ServerContext(state, new ServerRole(), new SteppingClock(), new Statistics(), Set.of()),
                 diskSpace,
                 storage,
                 log,
                 () -> {},
                 () -> Long.MAX_VALUE,
+                () -> {},
                 () -> {},
                 worker,
                 new Random(1),

@@ -21,6 +21,8 @@ public class StateExecutorLincheckTest {
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean overlapped;
 
+    public StateExecutorLincheckTest() {}
+
     @Test
     void allWorkRunsOnOneThreadAtATime() {
         new ModelCheckingOptions()

@@ -3,8 +3,8 @@ package io.zookit.pipeline.memory.monitor;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.pipeline.PipelineFixture;
-import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.StandaloneFixture;
+import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class MemoryShedderTest {
     private static final int MEGABYTE = 1 << 20;
 
-    private final PipelineFixture fixture = new PipelineFixture();
+    private final StandaloneFixture fixture = new StandaloneFixture();
     private final MemoryAccount memory = fixture.memory;
     private final List<ClientConnection> connections = new ArrayList<>();
     private long liveBytes;

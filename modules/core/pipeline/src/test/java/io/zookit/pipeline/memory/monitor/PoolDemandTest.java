@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
-import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class PoolDemandTest {
     private static final int MEGABYTE = 1 << 20;
 
-    private final PipelineFixture fixture = new PipelineFixture();
+    private final StandaloneFixture fixture = new StandaloneFixture();
     private final MemoryBudget budget = MemoryBudget.of(64 * MEGABYTE);
     private final MemoryAccount memory = new MemoryAccount(new MemoryLimits(budget, MEGABYTE, 1, MEGABYTE, true));
     private final List<ClientConnection> connections = new ArrayList<>();
@@ -37,7 +37,7 @@ class PoolDemandTest {
 
     private void connect(int clients, int watchesEach) {
         for (int client = 0; client < clients; client++) {
-            ClientConnection connection = new PipelineFixture.Client().connection;
+            ClientConnection connection = new StandaloneFixture.Client().connection;
             connections.add(connection);
             for (int i = 0; i < watchesEach; i++) {
                 fixture.state.watches().addData("/" + connections.size() + "/" + i, connection);
@@ -65,7 +65,7 @@ class PoolDemandTest {
     void theLargestDirectoryCanBeListedAtTheLimit() {
         String name = "/" + "n".repeat(10_000);
         for (int i = 1; fixture.state.tree().heapBytes(HeapLayout.COMPACT) < budget.dataBytes() - measure(); i++) {
-            fixture.commitFromLeader(1, i, new Txn.Create(OpCode.CREATE, name + i, null, Acl.OPEN_UNSAFE, false, 0, i));
+            fixture.commit(new Txn.Create(OpCode.CREATE, name + i, null, Acl.OPEN_UNSAFE, false, 0, i));
         }
         memory.update(fixture.state.tree().heapBytes(HeapLayout.COMPACT), 0);
         long listingBytes = fixture.state.tree().largestListingBytes();
@@ -76,14 +76,13 @@ class PoolDemandTest {
     @Test
     void theLargestValueCanBeReadAtTheLimitAndItsMemoryReturns() {
         int length = 12 * MEGABYTE;
-        fixture.commitFromLeader(
-                1, 1, new Txn.Create(OpCode.CREATE, "/a", new byte[length], Acl.OPEN_UNSAFE, false, 0, 1));
+        fixture.commit(new Txn.Create(OpCode.CREATE, "/a", new byte[length], Acl.OPEN_UNSAFE, false, 0, 1));
         memory.update(budget.dataBytes() - measure(), 0);
         assertTrue(2L * length <= memory.freeBytes());
 
-        fixture.commitFromLeader(1, 2, new Txn.SetData(OpCode.SET_DATA, "/a", new byte[2 * MEGABYTE], 1));
+        fixture.commit(new Txn.SetData(OpCode.SET_DATA, "/a", new byte[2 * MEGABYTE], 1));
         assertEquals(2, fixture.state.tree().largestValueBytes() / MEGABYTE);
-        fixture.commitFromLeader(1, 3, new Txn.Delete(OpCode.DELETE, "/a"));
+        fixture.commit(new Txn.Delete(OpCode.DELETE, "/a"));
         assertEquals(0, fixture.state.tree().largestValueBytes());
         assertEquals(0, measure());
     }

@@ -3,20 +3,18 @@ package io.zookit.pipeline.stage.accept;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.fixtures.QueuedTransport;
+import io.zookit.fixtures.RecordingConsensus;
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Id;
-import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.Operations;
-import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.SilentConnection;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.StandaloneFixture;
+import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.schedule.RequestEvent;
-import io.zookit.pipeline.setup.PipelineOptions;
-import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.pipeline.stage.decode.DecodeStage;
-import io.zookit.pipeline.stage.decode.DecodeStageTest;
-import io.zookit.pipeline.stage.reply.ReplyStage;
-import io.zookit.pipeline.state.ServerRole;
-import io.zookit.pipeline.thread.StateExecutor;
+import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthExchange;
 import io.zookit.spi.auth.AuthScheme;
@@ -25,46 +23,46 @@ import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.PeerFacts;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class AcceptStageTest {
-    private final RingBuffer<RequestEvent> ring = RingBuffer.createMultiProducer(RequestEvent::new, 4);
-    private final StateExecutor executor = new StateExecutor(() -> {}, Runnable::run);
-    private final AuthenticateStage authenticate =
-            new AuthenticateStage(ring, executor, Map.of(), List.of(), ServerClock.system(), 1_000, Thread::new);
+    private final AtomicInteger count = new AtomicInteger();
+    private PipelineCore core;
 
     @AfterEach
     void stop() {
-        authenticate.close();
+        core.authenticate.close();
     }
 
     private AcceptStage accept(List<AuthScheme> schemes, List<IdentityGrant> grants) {
-        PipelineOptions options = DecodeStageTest.options();
-        LimitViolations violations = new LimitViolations(ServerClock.system());
+        core = StandaloneFixture.core(StandaloneFixture.parts(
+                new QueuedTransport(), new RecordingConsensus(), ServerClock.system(), schemes, grants));
         DecodeStage decode = new DecodeStage(
-                ring,
+                RingBuffer.createMultiProducer(RequestEvent::new, 4),
                 new Operations(),
                 new FourLetterCommands(Set.of()),
-                authenticate,
-                new ServerRole(true),
-                ServerClock.system(),
-                options.frameBytesMax(),
-                Accounts.unlimited(),
-                violations);
-        ReplyStage replies = Accounts.replies();
+                ProtocolSelector.PLAIN,
+                LargeWriteGate.OPEN,
+                core.authenticate,
+                core.server.role(),
+                core.server.clock(),
+                core.options.frameBytesMax(),
+                core.memory,
+                core.violations);
         return new AcceptStage(
+                core.server,
                 decode,
-                replies,
-                executor,
-                schemes,
-                grants,
-                ServerClock.system(),
-                options,
-                Accounts.unlimited(),
-                violations);
+                core.replies,
+                core.executor,
+                core.access,
+                ProtocolSelector.PLAIN,
+                count,
+                core.options,
+                core.memory,
+                core.violations);
     }
 
     @Test
@@ -82,10 +80,10 @@ class AcceptStageTest {
         AcceptStage accept = accept(List.of(), List.of());
         ByteReceiver one = accept.opened(new SilentConnection());
         accept.opened(new SilentConnection());
-        assertEquals(2, accept.connections().size());
+        assertEquals(2, core.server.connections().size());
         one.closed();
-        assertEquals(1, accept.connections().size());
-        assertEquals(1, accept.count());
+        assertEquals(1, core.server.connections().size());
+        assertEquals(1, count.get());
     }
 
     /** A scheme by which every client is known. */

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.lmax.disruptor.EventPoller;
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.fixtures.ManualClock;
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Id;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.ManualClock;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.auth.AuthExecutor;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;

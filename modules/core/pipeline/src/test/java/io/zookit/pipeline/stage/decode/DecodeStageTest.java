@@ -6,26 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.lmax.disruptor.EventPoller;
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitViolations;
-import io.zookit.monitoring.Machine;
-import io.zookit.monitoring.ServerDescription;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
-import io.zookit.persistence.RetentionPolicy;
-import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
+import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.schedule.RequestEvent;
-import io.zookit.pipeline.setup.EnsembleOptions;
-import io.zookit.pipeline.setup.PipelineOptions;
-import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.thread.StateExecutor;
@@ -40,7 +34,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-public class DecodeStageTest {
+class DecodeStageTest {
     private static final int RING = 4;
     private static final int BYTES_IN_FLIGHT_MAX = 10_000;
     private static final int LARGE = 6_000;
@@ -56,8 +50,10 @@ public class DecodeStageTest {
             ring,
             new Operations(),
             new FourLetterCommands(Set.of("*")),
+            ProtocolSelector.PLAIN,
+            LargeWriteGate.OPEN,
             authenticate,
-            new ServerRole(true),
+            new ServerRole(),
             ServerClock.system(),
             1 << 20,
             memory,
@@ -74,33 +70,6 @@ public class DecodeStageTest {
     @AfterEach
     void stop() {
         authenticate.close();
-    }
-
-    public static PipelineOptions options() {
-        return new PipelineOptions(
-                RING,
-                RING,
-                1 << 20,
-                BYTES_IN_FLIGHT_MAX,
-                1 << 20,
-                1,
-                1,
-                1,
-                1,
-                0,
-                0,
-                SnapshotPolicy.byTransactions(100),
-                RetentionPolicy.KEEP_ALL,
-                0,
-                false,
-                false,
-                false,
-                false,
-                new ReaperPolicy(60_000, 10_000, 0),
-                EnsembleOptions.DEFAULT,
-                Limits.none(),
-                Set.of(),
-                new ServerDescription("", Machine.UNKNOWN));
     }
 
     private void exists(int xid) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.pipeline.PipelineFixture;
+import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
@@ -17,11 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FrameReservationsTest {
     private final PausedConnections paused = new PausedConnections(
-            new MemoryAccount(new MemoryLimits(MemoryBudget.of(256 << 20), 1 << 20, 4_096, 1 << 20, true)));
+            new MemoryAccount(new MemoryLimits(MemoryBudget.of(256 << 20), 1 << 20, 4_096, 1 << 20, true)),
+            LargeWriteGate.OPEN);
     private final int length = 30 << 20;
     private final FrameReservations frames = paused.frames(length);
-    private final ClientConnection first = new PipelineFixture.Client().connection;
-    private final ClientConnection second = new PipelineFixture.Client().connection;
+    private final ClientConnection first = new StandaloneFixture.Client().connection;
+    private final ClientConnection second = new StandaloneFixture.Client().connection;
 
     @Test
     void aClientStallsOnlyIfItSendsTooLittleWhileOthersWait() {
@@ -54,7 +55,7 @@ class FrameReservationsTest {
 
     @Test
     void framesAreAdmittedInOrderAndAnOversizedOneAlone() {
-        ClientConnection third = new PipelineFixture.Client().connection;
+        ClientConnection third = new StandaloneFixture.Client().connection;
         assertTrue(frames.reserve(first, 1 << 20, 8, true));
         assertFalse(frames.reserve(second, length, 8, true));
         assertFalse(frames.reserve(third, 1 << 20, 8, true));
@@ -72,7 +73,7 @@ class FrameReservationsTest {
         FrameReservations large = paused.frames(1 << 20);
         int admitted = 0;
         for (int i = 0; i < 100; i++) {
-            admitted += large.reserve(new PipelineFixture.Client().connection, 1 << 20, 8, isDirect) ? 1 : 0;
+            admitted += large.reserve(new StandaloneFixture.Client().connection, 1 << 20, 8, isDirect) ? 1 : 0;
         }
 
         List<Integer> later = new ArrayList<>();
@@ -91,7 +92,7 @@ class FrameReservationsTest {
     @Test
     void aFrameDoesNotWaitBehindMuchLargerOnes() {
         frames.reserve(first, length, 8, true);
-        assertTrue(paused.frames(100_000).reserve(new PipelineFixture.Client().connection, 100_000, 8, true));
+        assertTrue(paused.frames(100_000).reserve(new StandaloneFixture.Client().connection, 100_000, 8, true));
         assertTrue(paused.frames(20_000).reserve(second, 20_000, 8, true));
     }
 
@@ -99,7 +100,7 @@ class FrameReservationsTest {
     void theTimeoutShrinksOnlyAfterAClientHasStalled() {
         frames.reserve(first, length, 8, true);
         frames.reserve(second, length, 8, true);
-        frames.reserve(new PipelineFixture.Client().connection, length, 8, true);
+        frames.reserve(new StandaloneFixture.Client().connection, length, 8, true);
         assertEquals(100, checksUntilStalled());
         first.markClosed();
         paused.closed(first);

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.ManualClock;
+import io.zookit.fixtures.NearlyFullStorage;
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
@@ -18,9 +21,6 @@ import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;
 import io.zookit.operation.UserNames;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.ManualClock;
-import io.zookit.pipeline.NearlyFullStorage;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.ConnectionRate;
@@ -50,9 +50,8 @@ class AdmissionControlTest {
 
     private final ManualClock clock = new ManualClock(0);
     private final NearlyFullStorage storage = new NearlyFullStorage();
-    private final LogGrowthCounter logGrowth = new LogGrowthCounter(0, 0);
     private final DiskSpaceMonitor diskSpace =
-            new DiskSpaceMonitor(storage, logGrowth, FreeSpaceFloor.fixed(FLOOR), () -> 0);
+            new DiskSpaceMonitor(storage, new LogGrowthCounter(0, 0), FreeSpaceFloor.fixed(FLOOR), () -> 0);
     private final LimitViolations violations = new LimitViolations(clock);
     private final RateLimits rates = new RateLimits(
             RateRules.NONE, new UserNames(new AccessControl(Map.of(), true)), new RateReport(violations, line -> {}));
@@ -61,11 +60,11 @@ class AdmissionControlTest {
     private final SilentConnection transport = new SilentConnection();
     private final ClientConnection connection = new ClientConnection(1, transport, replies, List.of(), 0);
 
-    private AdmissionControl step(int waitMillisMax, String... schemes) {
-        return step(waitMillisMax, Staleness.NONE, schemes);
+    private AdmissionControl admission(int waitMillisMax, String... schemes) {
+        return admission(waitMillisMax, Staleness.NONE, schemes);
     }
 
-    private AdmissionControl step(int waitMillisMax, Staleness staleness, String... schemes) {
+    private AdmissionControl admission(int waitMillisMax, Staleness staleness, String... schemes) {
         Limits limits = new Limits(
                 Set.of(schemes),
                 false,
@@ -105,52 +104,52 @@ class AdmissionControlTest {
         body.writeInt(-1);
     }
 
-    private boolean isRefused(AdmissionControl step, OpCode code, long waitedNanos, Consumer<JuteWriter> body) {
+    private boolean isRefused(AdmissionControl admission, OpCode code, long waitedNanos, Consumer<JuteWriter> body) {
         Request request = request(code, body);
-        Request admitted = Objects.requireNonNull(step.admit(connection, request, 5 * MILLI + waitedNanos));
+        Request admitted = Objects.requireNonNull(admission.admit(connection, request, 5 * MILLI + waitedNanos));
         assertEquals(code, admitted.code());
         return admitted != request;
     }
 
     @Test
     void aRequestThatWaitedTooLongIsNotCarriedOutButEndsAndPingsAre() {
-        AdmissionControl step = step(10);
-        assertFalse(isRefused(step, OpCode.CREATE, 10 * MILLI, AdmissionControlTest::create));
-        assertTrue(isRefused(step, OpCode.CREATE, 10 * MILLI + 1, AdmissionControlTest::create));
-        assertTrue(isRefused(step, OpCode.SYNC, 11 * MILLI, body -> body.writeString("/")));
-        assertFalse(isRefused(step, OpCode.PING, 11 * MILLI, body -> {}));
-        assertFalse(isRefused(step, OpCode.CLOSE_SESSION, 11 * MILLI, body -> {}));
+        AdmissionControl admission = admission(10);
+        assertFalse(isRefused(admission, OpCode.CREATE, 10 * MILLI, AdmissionControlTest::create));
+        assertTrue(isRefused(admission, OpCode.CREATE, 10 * MILLI + 1, AdmissionControlTest::create));
+        assertTrue(isRefused(admission, OpCode.SYNC, 11 * MILLI, body -> body.writeString("/")));
+        assertFalse(isRefused(admission, OpCode.PING, 11 * MILLI, body -> {}));
+        assertFalse(isRefused(admission, OpCode.CLOSE_SESSION, 11 * MILLI, body -> {}));
         assertEquals(2, violations.count(Limit.WAITING_TIME));
     }
 
     @Test
     void withoutALimitARequestMayWaitForEver() {
-        assertFalse(isRefused(step(0), OpCode.CREATE, Long.MAX_VALUE / 2, AdmissionControlTest::create));
+        assertFalse(isRefused(admission(0), OpCode.CREATE, Long.MAX_VALUE / 2, AdmissionControlTest::create));
     }
 
     @Test
     void lowDiskSpaceRejectsOnlyWritesThatCanGrowData() {
-        AdmissionControl step = step(0);
+        AdmissionControl admission = admission(0);
         storage.usableBytes(FLOOR - 1);
         diskSpace.beginCycle(0);
-        assertTrue(isRefused(step, OpCode.CREATE, 0, AdmissionControlTest::create));
-        assertTrue(isRefused(step, OpCode.MULTI, 0, body -> {
+        assertTrue(isRefused(admission, OpCode.CREATE, 0, AdmissionControlTest::create));
+        assertTrue(isRefused(admission, OpCode.MULTI, 0, body -> {
             header(body, OpCode.DELETE, false);
             delete(body);
             header(body, OpCode.CREATE, false);
             create(body);
             header(body, OpCode.ERROR, true);
         }));
-        assertFalse(isRefused(step, OpCode.MULTI, 0, body -> {
+        assertFalse(isRefused(admission, OpCode.MULTI, 0, body -> {
             header(body, OpCode.DELETE, false);
             delete(body);
             header(body, OpCode.CHECK, false);
             delete(body);
             header(body, OpCode.ERROR, true);
         }));
-        assertFalse(isRefused(step, OpCode.DELETE, 0, AdmissionControlTest::delete));
-        assertFalse(isRefused(step, OpCode.CLOSE_SESSION, 0, body -> {}));
-        assertFalse(isRefused(step, OpCode.SYNC, 0, body -> body.writeString("/")));
+        assertFalse(isRefused(admission, OpCode.DELETE, 0, AdmissionControlTest::delete));
+        assertFalse(isRefused(admission, OpCode.CLOSE_SESSION, 0, body -> {}));
+        assertFalse(isRefused(admission, OpCode.SYNC, 0, body -> body.writeString("/")));
         assertEquals(2, violations.count(Limit.FREE_SPACE));
     }
 
@@ -161,184 +160,64 @@ class AdmissionControlTest {
         diskSpace.beginCycle(0);
         Request create = request(OpCode.CREATE, AdmissionControlTest::create);
         for (boolean hasOthers : new boolean[] {false, true}) {
-            AdmissionControl step =
+            AdmissionControl admission =
                     new AdmissionControl(Limits.none(), diskSpace, hasOthers, violations, rates, replies);
             connection.session(Session.local(1, 1_000));
-            assertFalse(refusal(step, create).endsConnectionAfter(ErrorCode.OK));
+            assertFalse(refusal(admission, create).endsConnectionAfter(ErrorCode.OK));
             connection.session(new SessionTable<ClientConnection>().add(2, 1_000));
-            assertEquals(hasOthers, refusal(step, create).endsConnectionAfter(ErrorCode.OK));
+            assertEquals(hasOthers, refusal(admission, create).endsConnectionAfter(ErrorCode.OK));
         }
     }
 
-    private ReadRequest<?> refusal(AdmissionControl step, Request request) {
-        return (ReadRequest<?>) Objects.requireNonNull(step.admit(connection, request, 0));
-    }
-
-    @Test
-    void theFloorFitsTheDataBetweenItsBounds() {
-        FreeSpaceFloor floor = new FreeSpaceFloor(16, 128);
-        assertEquals(16, floor.bytes(0));
-        assertEquals(16, floor.bytes(8));
-        assertEquals(100, floor.bytes(50));
-        assertEquals(128, floor.bytes(64));
-        assertEquals(128, floor.bytes(Long.MAX_VALUE));
-        assertEquals(0, FreeSpaceFloor.NONE.bytes(Long.MAX_VALUE));
-        storage.usableBytes(20);
-        DiskSpaceMonitor little = new DiskSpaceMonitor(storage, logGrowth, floor, () -> 1);
-        little.beginCycle(0);
-        assertFalse(little.isLow());
-        DiskSpaceMonitor much = new DiskSpaceMonitor(storage, logGrowth, floor, () -> 11);
-        much.beginCycle(0);
-        assertTrue(much.isLow());
-    }
-
-    @Test
-    void bytesWrittenInACycleCountBeforeTheNextDiskCheck() {
-        storage.usableBytes(2 * FLOOR);
-        diskSpace.beginCycle(0);
-        logGrowth.add((int) FLOOR);
-        assertFalse(diskSpace.isLow());
-        logGrowth.add(1);
-        assertTrue(diskSpace.isLow());
-        diskSpace.beginCycle(1);
-        assertFalse(diskSpace.isLow(), "the log had the room already");
-    }
-
-    @Test
-    void diskIsCheckedOnceASecondAndRecoveryIsDetected() {
-        storage.usableBytes(FLOOR - 1);
-        diskSpace.beginCycle(-5_000);
-        diskSpace.beginCycle(-4_001);
-        assertEquals(1, storage.spaceChecks());
-        assertTrue(diskSpace.isLow());
-        storage.usableBytes(FLOOR);
-        diskSpace.beginCycle(-4_001);
-        assertTrue(diskSpace.isLow());
-        diskSpace.beginCycle(-4_000);
-        assertFalse(diskSpace.isLow());
-        assertEquals(2, storage.spaceChecks());
-    }
-
-    @Test
-    void fastLogGrowthTriggersAnImmediateDiskCheck() {
-        storage.usableBytes(FLOOR);
-        diskSpace.beginCycle(0);
-        logGrowth.add((int) FLOOR / 8 - 1);
-        storage.usableBytes(FLOOR - 1);
-        diskSpace.beginCycle(1);
-        assertFalse(diskSpace.isLow());
-        logGrowth.add(1);
-        diskSpace.beginCycle(1);
-        assertTrue(diskSpace.isLow());
-        diskSpace.beginCycle(2);
-        assertEquals(2, storage.spaceChecks());
-    }
-
-    @Test
-    void snapshotMustKeepTheMinimumFreeSpaceOrHalfOfItWhenAlreadyLow() {
-        storage.usableBytes(FLOOR + 50);
-        diskSpace.beginCycle(0);
-        assertTrue(diskSpace.hasRoomFor(50));
-        assertFalse(diskSpace.hasRoomFor(51));
-        storage.usableBytes(FLOOR - 10);
-        diskSpace.beginCycle(1_000);
-        assertTrue(diskSpace.hasRoomFor(FLOOR / 2 - 10));
-        assertFalse(diskSpace.hasRoomFor(FLOOR / 2 - 9));
-        assertTrue(new DiskSpaceMonitor(storage, logGrowth, FreeSpaceFloor.NONE, () -> 0).hasRoomFor(Long.MAX_VALUE));
-    }
-
-    @Test
-    void remainingSnapshotSizeCountsAsUsedSpace() {
-        storage.usableBytes(FLOOR + 50);
-        diskSpace.reserve(51);
-        diskSpace.beginCycle(0);
-        assertTrue(diskSpace.isLow());
-        diskSpace.reserve(0);
-        diskSpace.beginCycle(1_000);
-        assertFalse(diskSpace.isLow());
-    }
-
-    @Test
-    void diskSpaceIsNotCheckedWithoutAMinimum() {
-        DiskSpaceMonitor careless = new DiskSpaceMonitor(storage, logGrowth, FreeSpaceFloor.NONE, () -> 0);
-        careless.beginCycle(0);
-        assertEquals(0, storage.spaceChecks());
-        assertFalse(careless.isLow());
+    private ReadRequest<?> refusal(AdmissionControl admission, Request request) {
+        return (ReadRequest<?>) Objects.requireNonNull(admission.admit(connection, request, 0));
     }
 
     /** Whether a request is carried out, and not dropped with its connection. */
-    private boolean isAdmitted(AdmissionControl step, OpCode code, long nowNanos) {
-        return step.admit(connection, request(code, AdmissionControlTest::create), nowNanos) != null;
+    private boolean isAdmitted(AdmissionControl admission, OpCode code, long nowNanos) {
+        return admission.admit(connection, request(code, AdmissionControlTest::create), nowNanos) != null;
     }
 
     @Test
     void anyOneOfTheRequiredSchemesSuffices() {
-        AdmissionControl step = step(0, "digest", "x509");
-        prove(new Id("ip", "127.0.0.1"));
-        assertTrue(isAdmitted(step, OpCode.SASL, 0), "a step of proving it is no request for more");
+        AdmissionControl admission = admission(0, "digest", "x509");
+        authenticate(new Id("ip", "127.0.0.1"));
+        assertTrue(isAdmitted(admission, OpCode.SASL, 0), "a step of proving it is no request for more");
         assertFalse(transport.isClosed());
-        assertFalse(isAdmitted(step, OpCode.CREATE, 0));
+        assertFalse(isAdmitted(admission, OpCode.CREATE, 0));
         assertTrue(transport.isClosed());
         assertEquals(1, violations.count(Limit.PROOF));
-        prove(new Id("x509", "CN=a"));
-        assertTrue(isAdmitted(step, OpCode.CREATE, 0));
-        assertTrue(isAdmitted(step(0), OpCode.CREATE, 0));
+        authenticate(new Id("x509", "CN=a"));
+        assertTrue(isAdmitted(admission, OpCode.CREATE, 0));
+        assertTrue(isAdmitted(admission(0), OpCode.CREATE, 0));
     }
 
     @Test
     void onlyCloseSessionIsProcessedForAClosedConnection() {
-        AdmissionControl step = step(0, new Staleness(true, false));
-        assertTrue(isAdmitted(step, OpCode.CREATE, Long.MAX_VALUE));
+        AdmissionControl admission = admission(0, new Staleness(true, false));
+        assertTrue(isAdmitted(admission, OpCode.CREATE, Long.MAX_VALUE));
         connection.markClosed();
-        assertFalse(isAdmitted(step, OpCode.CREATE, 0));
-        assertFalse(isAdmitted(step, OpCode.PING, 0));
-        assertTrue(isAdmitted(step, OpCode.CLOSE_SESSION, 0));
-        assertNull(step.admit(connection, request(OpCode.CREATE, malformed -> {}), 0));
+        assertFalse(isAdmitted(admission, OpCode.CREATE, 0));
+        assertFalse(isAdmitted(admission, OpCode.PING, 0));
+        assertTrue(isAdmitted(admission, OpCode.CLOSE_SESSION, 0));
+        assertNull(admission.admit(connection, request(OpCode.CREATE, malformed -> {}), 0));
         assertEquals(3, violations.count(Limit.STALE));
-        assertTrue(isAdmitted(step(0), OpCode.CREATE, 0), "it is not switched on");
-        assertTrue(isAdmitted(step(0, new Staleness(false, true)), OpCode.CREATE, 0));
+        assertTrue(isAdmitted(admission(0), OpCode.CREATE, 0), "it is not switched on");
+        assertTrue(isAdmitted(admission(0, new Staleness(false, true)), OpCode.CREATE, 0));
     }
 
     @Test
     void aRequestIsStaleWhenItHasWaitedLongerThanItsSessionsTimeout() {
-        AdmissionControl step = step(0, new Staleness(false, true));
-        assertTrue(isAdmitted(step, OpCode.CREATE, Long.MAX_VALUE), "it has no session yet");
+        AdmissionControl admission = admission(0, new Staleness(false, true));
+        assertTrue(isAdmitted(admission, OpCode.CREATE, Long.MAX_VALUE), "it has no session yet");
         connection.session(new SessionTable<ClientConnection>().add(7, 20));
-        assertTrue(isAdmitted(step, OpCode.CREATE, 25 * MILLI));
-        assertFalse(isAdmitted(step, OpCode.CREATE, 25 * MILLI + 1));
-        assertTrue(isAdmitted(step, OpCode.CLOSE_SESSION, 25 * MILLI + 1));
-        assertTrue(isAdmitted(step(0, new Staleness(true, false)), OpCode.CREATE, 25 * MILLI + 1));
+        assertTrue(isAdmitted(admission, OpCode.CREATE, 25 * MILLI));
+        assertFalse(isAdmitted(admission, OpCode.CREATE, 25 * MILLI + 1));
+        assertTrue(isAdmitted(admission, OpCode.CLOSE_SESSION, 25 * MILLI + 1));
+        assertTrue(isAdmitted(admission(0, new Staleness(true, false)), OpCode.CREATE, 25 * MILLI + 1));
     }
 
-    private void prove(Id id) {
+    private void authenticate(Id id) {
         connection.authenticate(new AuthVerdict(null, List.of(id), () -> true, List.of(), null, unused -> {}, null));
-    }
-
-    @Test
-    void aFullLogVolumeStopsWritesButNotSnapshots() {
-        storage.usableBytes(10 * FLOOR);
-        storage.logBytes(FLOOR - 1);
-        diskSpace.measure();
-        assertTrue(diskSpace.isLow());
-        assertTrue(diskSpace.hasRoomFor(9 * FLOOR));
-        assertFalse(diskSpace.hasRoomFor(9 * FLOOR + 1));
-        assertTrue(diskSpace.hasRoomToReclaim(9 * FLOOR + 1));
-    }
-
-    @Test
-    void eachVolumeIsChargedOnlyForItsOwnFiles() {
-        LogGrowthCounter growth = new LogGrowthCounter(0, 0);
-        DiskSpaceMonitor volumes = new DiskSpaceMonitor(storage, growth, new FreeSpaceFloor(10, 500), () -> 200);
-        storage.usableBytes(300);
-        storage.logBytes(1_000);
-        volumes.measure();
-        volumes.reserve(200);
-        growth.add(800);
-        assertEquals(90, volumes.snapshotBytesBeforeFloor());
-        assertEquals(190, volumes.logBytesBeforeFloor());
-        assertEquals(90, volumes.bytesBeforeFloor());
-        assertFalse(volumes.isLow());
-        volumes.reserve(291);
-        assertTrue(volumes.isLow());
     }
 }

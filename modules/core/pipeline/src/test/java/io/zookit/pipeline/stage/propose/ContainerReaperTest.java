@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.ManualClock;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.ManualClock;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
@@ -18,6 +18,7 @@ import io.zookit.pipeline.stage.log.RecordRing;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.session.SessionTable;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.Replica;
@@ -36,7 +37,8 @@ class ContainerReaperTest {
 
     private final ManualClock clock = new ManualClock(-100_000);
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
-    private final ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0));
+    private final ReplicaState state =
+            new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
     private final ServerContext server = new ServerContext(state, leading(), clock, new Statistics(), null);
     private final OutstandingProposals proposals =
             new OutstandingProposals(server, Accounts.unlimited(), CREDITS, new LogGrowthCounter(0, 0), 0);
@@ -52,7 +54,7 @@ class ContainerReaperTest {
     }
 
     private static ServerRole leading() {
-        ServerRole role = new ServerRole(true);
+        ServerRole role = new ServerRole();
         role.become(Role.LEADING, 0);
         return role;
     }

@@ -3,10 +3,10 @@ package io.zookit.pipeline.stage.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;

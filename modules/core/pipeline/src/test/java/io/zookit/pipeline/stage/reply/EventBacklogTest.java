@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;

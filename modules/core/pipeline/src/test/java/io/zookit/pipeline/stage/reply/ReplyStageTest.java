@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.ErrorCode;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.SilentConnection;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.PeerFacts;
@@ -132,12 +132,11 @@ class ReplyStageTest {
     @Test
     void replyStaysIntactWhileManyWatchersAreNotified() throws Exception {
         gather(CROWD);
-        replies.reply(crowd.get(0), REPLY_XID, 9, writer -> {
-            writer.writeString("first half");
-            notifyWatchers(WatchEventType.NODE_CREATED, "/a", 8);
-            writer.writeString("second half");
-            return ErrorCode.OK;
-        });
+        JuteWriter writer = replies.begin(crowd.get(0), REPLY_XID, 9);
+        writer.writeString("first half");
+        notifyWatchers(WatchEventType.NODE_CREATED, "/a", 8);
+        writer.writeString("second half");
+        replies.end(crowd.get(0), ErrorCode.OK);
         replies.flush();
         byte[] event = event(WatchEventType.NODE_CREATED, "/a", 8);
         byte[] first = recorders.get(0).bytes.toByteArray();

@@ -2,18 +2,18 @@ package io.zookit.pipeline.stage.reply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.fixtures.Requests;
 import io.zookit.model.OpCode;
-import io.zookit.pipeline.PipelineFixture;
-import io.zookit.pipeline.PipelineFixture.Client;
+import io.zookit.pipeline.StandaloneFixture;
+import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.spi.consensus.Role;
-import io.zookit.wire.JuteWriter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A read that waits behind a sync is executed before a later write of its session. */
 class RequestOrderTest {
-    private final PipelineFixture fixture = new PipelineFixture();
+    private final StandaloneFixture fixture = new StandaloneFixture();
     private Client client;
 
     @BeforeEach
@@ -25,12 +25,9 @@ class RequestOrderTest {
 
     /** The read leaves a watch, which the write consumes only if the read came first. */
     private void readThenWrite() {
-        JuteWriter exists = new JuteWriter(16);
-        exists.writeString("/x");
-        exists.writeBoolean(true);
         fixture.responses.respondOrQueue(
-                client.connection, PipelineFixture.request(OpCode.EXISTS, 2, exists.toByteArray()), InFlight.AT_FRONT);
-        fixture.write(client, OpCode.CREATE, PipelineFixture.create("/x", false));
+                client.connection, Requests.request(OpCode.EXISTS, 2, Requests.read("/x", true)), InFlight.AT_FRONT);
+        fixture.write(client, OpCode.CREATE, Requests.create("/x", false));
         fixture.commit();
 
         assertEquals(0, client.connection.waitingCount());
@@ -38,17 +35,10 @@ class RequestOrderTest {
     }
 
     @Test
-    void theWriteCommitsBeforeTheQuorumHasConfirmedTheSync() {
-        fixture.forwarder.sync(client.connection, fixture.receive(OpCode.SYNC));
-
-        readThenWrite();
-    }
-
-    @Test
     void aStandaloneServerAppliesTheSyncsBarrierAndTheWriteInOneBatch() {
         Client other = fixture.open();
         fixture.commit();
-        fixture.write(other, OpCode.CREATE, PipelineFixture.create("/other", false));
+        fixture.write(other, OpCode.CREATE, Requests.create("/other", false));
         fixture.responses.respondOrQueue(client.connection, fixture.receive(OpCode.SYNC), fixture.proposals.lastZxid());
 
         readThenWrite();

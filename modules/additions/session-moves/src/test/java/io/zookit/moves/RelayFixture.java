@@ -1,0 +1,172 @@
+package io.zookit.moves;
+
+import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.zookit.fixtures.EmptySite;
+import io.zookit.fixtures.ExactExpiry;
+import io.zookit.fixtures.ManualClock;
+import io.zookit.fixtures.QueuedTransport;
+import io.zookit.fixtures.RecordingConsensus;
+import io.zookit.fixtures.Requests;
+import io.zookit.fixtures.SilentConnection;
+import io.zookit.integrity.DataRepair;
+import io.zookit.member.Member;
+import io.zookit.member.state.EnsembleOptions;
+import io.zookit.member.state.MoveLog;
+import io.zookit.member.state.MoveRecords;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.node.GatewayTrust;
+import io.zookit.node.Relays;
+import io.zookit.node.SessionMoves;
+import io.zookit.persistence.Recovery;
+import io.zookit.persistence.RecoveryProgress;
+import io.zookit.persistence.RetentionPolicy;
+import io.zookit.persistence.SnapshotPolicy;
+import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.auth.AccessPlugins;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ProtocolSelector;
+import io.zookit.pipeline.limits.Limits;
+import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.setup.ReaperPolicy;
+import io.zookit.pipeline.snapshot.SessionRecovery;
+import io.zookit.pipeline.snapshot.StateLoader;
+import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.prepare.ConnectHandler;
+import io.zookit.pipeline.stage.reply.RequestObserver;
+import io.zookit.pipeline.thread.ThreadWorkers;
+import io.zookit.session.SessionIds;
+import io.zookit.session.SessionPasswords;
+import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.wire.ConnectRequest;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** An ensemble member with session moves that the test drives: without threads, and with a consensus that only records calls. */
+final class RelayFixture {
+    private static final PipelineOptions OPTIONS = new PipelineOptions(
+            4,
+            128,
+            1 << 20,
+            10_000,
+            4 << 20,
+            TIMEOUT_MILLIS,
+            TIMEOUT_MILLIS,
+            1_000,
+            1_000,
+            0,
+            0,
+            SnapshotPolicy.byTransactions(100),
+            RetentionPolicy.KEEP_ALL,
+            0,
+            true,
+            false,
+            false,
+            new ReaperPolicy(60_000, 10_000, 0),
+            Limits.none(),
+            Machine.UNKNOWN);
+
+    final RecordingConsensus consensus = new RecordingConsensus();
+
+    /** The lines of the audit log. */
+    final List<String> audited = new ArrayList<>();
+
+    final MoveLog history;
+    final PipelineCore core;
+    final Member member;
+
+    private final Relays relays;
+    private final ConnectHandler connects;
+    private final ApplyStage apply;
+
+    RelayFixture() {
+        DataRepair repair = EmptySite.open();
+        PipelineParts parts = new PipelineParts(
+                new QueuedTransport(),
+                consensus,
+                repair.storage(),
+                repair,
+                new ExactExpiry(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                new ManualClock(10_000),
+                new Random(1),
+                name -> Thread::new,
+                new ThreadWorkers(name -> Thread::new),
+                new SessionIds(1, 1),
+                SessionPasswords.compatible(),
+                new RecoveryProgress(),
+                (where, cause) -> {
+                    throw new AssertionError(where, cause);
+                },
+                AuditLog.to((failed, line) -> audited.add(line), "server"));
+        EnsembleOptions ensemble = EnsembleOptions.DEFAULT;
+        SessionMoves moves = new SessionMovesProvider();
+        history = moves.createLog();
+        StateLoader loader = new StateLoader(parts, OPTIONS, history);
+        Recovery.Recovered<SessionRecovery> recovered = repair.recover(loader::load);
+        core = new PipelineCore(
+                parts,
+                OPTIONS,
+                loader.context(recovered, Member.newRole()),
+                recovered,
+                new AccessPlugins(parts, OPTIONS.skipAcl()),
+                Member.hooks(consensus, ensemble),
+                RequestObserver.NONE);
+        member = new Member(core, ensemble, loader, recovered, history);
+        relays = moves.createRelays(core, member, GatewayTrust.NONE);
+        connects = new ConnectHandler(
+                core.server, member.sessions(), core.replies, core.connectRate, core.dataLimit, OPTIONS);
+        apply = core.newApplyStage(
+                (write, wallMillis) -> member.sessions().applied(write.header(), write.txn(), write.connection()));
+    }
+
+    /** A relay's connection. */
+    record Relay(SilentConnection transport, ClientConnection connection) {}
+
+    /** Returns a relay that has requested a conditional move. */
+    Relay move(long sessionId) {
+        SilentConnection transport = new SilentConnection();
+        ClientConnection connection = new ClientConnection(1, transport, core.replies, List.of(), 0);
+        ConnectRequest request =
+                Requests.connect(sessionId, core.parts.passwords().password(sessionId));
+        JuteWriter frame = new JuteWriter(128);
+        new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(0, 1, 0, false, false)).write(frame);
+
+        JuteReader payload = new JuteReader(frame.toByteBuffer().position(Integer.BYTES));
+        ProtocolSelector.Selection selection = relays.select(connection, ConnectRequest.read(payload), payload);
+        assertNull(selection.refusal());
+        connects.connect(connection, selection.request());
+        return new Relay(transport, connection);
+    }
+
+    boolean owns(ClientConnection connection) {
+        return connection.ownsSession(member.role.term());
+    }
+
+    /** Logs and applies a transaction of the leader at this learner. */
+    void commitFromLeader(long sessionId, int cxid, Txn txn) {
+        TxnHeader header = core.propose.nextHeader(sessionId, cxid);
+        member.replica().log(header.zxid(), Requests.record(header, txn));
+        core.tasks.drain();
+        apply.applyUpTo(header.zxid());
+    }
+
+    /** Commits the move that this learner has just requested. */
+    void commitMove() {
+        ForwardedRequest move = consensus.lastForwarded();
+        commitFromLeader(move.sessionId(), move.cxid(), MoveRecords.MOVED);
+    }
+}

@@ -1,0 +1,170 @@
+package io.zookit.moves;
+
+import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.fixtures.Requests;
+import io.zookit.member.state.MoveRecords;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.moves.RelayFixture.Relay;
+import io.zookit.pipeline.connection.InFlight;
+import io.zookit.spi.consensus.Role;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
+import io.zookit.wire.RelayNotice;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Conditional moves, at the leader and at the member that receives the session. */
+class RelayMovesTest {
+    private static final long LEARNER = 7;
+    private static final long SESSION = 0x200_0000_0000_0001L;
+    private static final Txn MOVED = new Txn.Rejected(ErrorCode.SESSION_MOVED.code());
+
+    private final RelayFixture fixture = new RelayFixture();
+
+    private void become(Role role, boolean fencing) {
+        fixture.member.role.become(role, 1, fencing);
+        fixture.core.server.state().sessions().add(SESSION, TIMEOUT_MILLIS);
+    }
+
+    @Test
+    void theLeaderRefusesAConditionalMoveBehindAReconnectThatIsOnlyProposed() {
+        become(Role.LEADING, true);
+        int timeout = TIMEOUT_MILLIS;
+        fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 1), 0);
+        fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 2), 0);
+        fixture.member.owners.move(LEARNER + 1, SESSION, timeout, MoveRecords.token(3, 1));
+        fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 3), 0);
+
+        assertEquals(
+                List.of(MOVED, MOVED, MOVED, MoveRecords.SUPERSEDED),
+                fixture.core.proposals.queue().stream().map(InFlight::txn).toList());
+        assertFalse(fixture.member.owners.claim(LEARNER, SESSION));
+    }
+
+    @Test
+    void theLeaderRefusesAConditionalMoveFromBeforeItsHistory() {
+        become(Role.LEADING, true);
+        fixture.history.unloggedUpTo(5);
+        fixture.member.owners.moveIfLatest(LEARNER, SESSION, TIMEOUT_MILLIS, MoveRecords.conditionalToken(2, 1), 4);
+
+        assertEquals(
+                MoveRecords.UNVERIFIED, fixture.core.proposals.queue().element().txn());
+    }
+
+    @Test
+    void aRelayTriesOtherMembersOnlyIfTheLeaderSupportsMoves() {
+        become(Role.FOLLOWING, true);
+        Relay first = fixture.move(SESSION);
+        fixture.commitFromLeader(SESSION, fixture.consensus.lastForwarded().cxid(), MoveRecords.UNVERIFIED);
+        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+        Relay second = fixture.move(SESSION);
+        fixture.commitFromLeader(
+                SESSION, fixture.consensus.lastForwarded().cxid(), new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code()));
+        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+    }
+
+    @Test
+    void aRefusalForMissingHistoryIsPermanentAndProposesNothing() {
+        become(Role.FOLLOWING, true);
+        fixture.history.unloggedUpTo(5);
+
+        Relay relay = fixture.move(SESSION);
+
+        assertTrue(lastNotice(relay).has(RelayNotice.PERMANENT));
+        assertEquals(List.of(), fixture.consensus.drainCalls());
+    }
+
+    @Test
+    void aRelayMayMoveAgainOnlyAfterAConditionalMoveHasFencedIt() {
+        become(Role.FOLLOWING, true);
+        Relay first = fixture.move(SESSION);
+        fixture.commitMove();
+        fixture.commitFromLeader(SESSION, MoveRecords.conditionalToken(2, 1), MOVED);
+        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+
+        fixture.core.server.state().sessions().add(SESSION + 1, TIMEOUT_MILLIS);
+        Relay second = fixture.move(SESSION + 1);
+        fixture.commitMove();
+        fixture.commitFromLeader(SESSION + 1, MoveRecords.token(2, 1), MOVED);
+        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+    }
+
+    @Test
+    void theRequestsOfAnUnfinishedReplayAreNeverExecuted() {
+        become(Role.FOLLOWING, true);
+        Relay relay = fixture.move(SESSION);
+        fixture.commitMove();
+        assertTrue(fixture.owns(relay.connection()));
+
+        fixture.core.replies.close(relay.connection());
+
+        assertFalse(fixture.owns(relay.connection()));
+    }
+
+    @Test
+    void withoutFencingARelayGivesUpAtOnce() {
+        become(Role.FOLLOWING, false);
+        assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
+    }
+
+    @Test
+    void aRelayThatIsClosedToFreeMemoryIsToldNotToMove() {
+        become(Role.FOLLOWING, true);
+        Relay relay = fixture.move(SESSION);
+        fixture.commitMove();
+        fixture.core.replies.flush();
+
+        fixture.core.replies.unread().abort(relay.connection());
+
+        assertEquals(RelayNotice.Kind.CLOSE, notice(relay));
+        assertTrue(relay.transport().isClosed());
+    }
+
+    @Test
+    void noNoticeIsQueuedBehindUnreadOutputThatMustBeFreed() {
+        become(Role.FOLLOWING, true);
+        Relay relay = fixture.move(SESSION);
+        fixture.commitMove();
+        ((RelayConnection) relay.connection().protocol()).notice(RelayNotice.Kind.HEARTBEAT, 0, new byte[100_000]);
+        fixture.core.replies.flush();
+
+        fixture.core.replies.unread().abort(relay.connection());
+
+        assertEquals(RelayNotice.Kind.HEARTBEAT, notice(relay));
+        assertTrue(relay.transport().isClosed());
+        assertEquals(0, fixture.core.memory.clientBytes());
+    }
+
+    @Test
+    void aRecoveredWriteIsAudited() {
+        become(Role.FOLLOWING, true);
+        fixture.commitFromLeader(SESSION, RelayConnect.cxid(5), new Txn.Rejected(ErrorCode.NO_AUTH.code()));
+        Relay relay = fixture.move(SESSION);
+        fixture.commitMove();
+
+        assertTrue(relay.connection()
+                .protocol()
+                .intercept(Requests.request(OpCode.CREATE, 5, Requests.create("/a", false))));
+
+        assertEquals(
+                List.of(
+                        "session=0x200000000000001\tip=127.0.0.1\toperation=create\tznode=/a\tznode_type=persistent\tresult=failure"),
+                fixture.audited);
+    }
+
+    private static RelayNotice.Kind notice(Relay relay) {
+        return lastNotice(relay).kind();
+    }
+
+    private static RelayNotice lastNotice(Relay relay) {
+        List<ByteBuffer> frames = relay.transport().frames();
+        return RelayNotice.read(new JuteReader(frames.get(frames.size() - 1)));
+    }
+}

@@ -1,0 +1,465 @@
+package io.zookit.member.role;
+
+import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.fixtures.Requests;
+import io.zookit.member.MemberFixture;
+import io.zookit.member.MemberFixture.Client;
+import io.zookit.member.session.ConnectionRetention;
+import io.zookit.member.state.EnsembleOptions;
+import io.zookit.member.state.MoveLog;
+import io.zookit.member.state.MoveRecords;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.model.Zxid;
+import io.zookit.operation.Request;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.RequestQueue;
+import io.zookit.spi.consensus.Role;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.TxnCodec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What is left when a role ends. */
+class RoleTransitionsTest {
+
+    private static final int HELD_BYTES = 1 << 15;
+    private static final int BRIEF_WAIT_MILLIS = 20;
+
+    private final MemberFixture fixture = new MemberFixture();
+    private final Set<ClientConnection> connections = new HashSet<>();
+    private final ConnectionRetention retention = retention(fixture, connections);
+    private final RoleTransitions transitions = transitions(fixture, retention);
+
+    static ConnectionRetention retention(MemberFixture fixture, Set<ClientConnection> connections) {
+        return retention(fixture, connections, EnsembleOptions.DEFAULT);
+    }
+
+    private static ConnectionRetention retention(
+            MemberFixture fixture, Set<ClientConnection> connections, EnsembleOptions options) {
+        return new ConnectionRetention(
+                fixture.server,
+                options,
+                connections,
+                fixture.sessions,
+                fixture.forwarder,
+                fixture.proposals,
+                fixture.responses,
+                fixture.runQueue,
+                fixture.replies,
+                MoveLog.NONE);
+    }
+
+    static RoleTransitions transitions(MemberFixture fixture, ConnectionRetention retention) {
+        return transitions(fixture, retention, new ReadOnlyMode(fixture.role, EnsembleOptions.NEVER));
+    }
+
+    private static RoleTransitions transitions(
+            MemberFixture fixture, ConnectionRetention retention, ReadOnlyMode readOnly) {
+        return new RoleTransitions(
+                fixture.server,
+                fixture.apply,
+                fixture.proposals,
+                fixture.forwarder,
+                fixture.leader,
+                fixture.channel,
+                fixture.sessions,
+                retention,
+                fixture.core.reaper,
+                readOnly);
+    }
+
+    /** Starts a role with session fencing, in the epoch directly after the previous one. */
+    private void begin(Role role, long epoch, long committedZxid) {
+        transitions.begin(role, epoch, committedZxid, OptionalLong.of(epoch - 1));
+    }
+
+    @BeforeEach
+    void lead() {
+        begin(Role.LEADING, 1, 0);
+    }
+
+    private Client open() {
+        Client client = fixture.open();
+        fixture.commit();
+        connections.add(client.connection);
+        return client;
+    }
+
+    private void write(Client client, int dataBytes) {
+        byte[] body = Requests.create("/a" + fixture.proposals.lastZxid(), false, dataBytes);
+        fixture.memory.chargeRequest(
+                client.connection.memory(),
+                Requests.request(OpCode.CREATE, 1, body).heapBytes());
+        fixture.write(client, OpCode.CREATE, body);
+    }
+
+    /** What had gone to the log is still to be committed, or cut off. */
+    private void endRole() {
+        transitions.end(0, fixture.proposals.lastZxid(), () -> {});
+    }
+
+    @Test
+    void capacityOfAlreadyDisconnectedClientsIsReleased() {
+        Client gone = open();
+        Client there = open();
+        write(gone, HELD_BYTES);
+        write(there, HELD_BYTES);
+        assertTrue(gone.connection.memory().requestBytes() > HELD_BYTES);
+        fixture.lose(gone);
+        connections.remove(gone.connection);
+        endRole();
+        fixture.clock.forward(EnsembleOptions.DEFAULT.leaderWaitMillis());
+        retention.run(fixture.clock.monotonicMillis());
+        assertEquals(0, gone.connection.memory().requestBytes());
+        assertEquals(0, there.connection.memory().requestBytes());
+    }
+
+    @Test
+    void clientStaysConnectedInTheNextRole() {
+        Client client = open();
+        endRole();
+        assertTrue(retention.waitsForLeader(fixture.newClient().connection));
+        assertFalse(fixture.owns(client.connection));
+        begin(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
+        assertFalse(retention.waitsForLeader(fixture.newClient().connection));
+        assertFalse(client.transport.isClosed());
+        assertTrue(fixture.owns(client.connection));
+    }
+
+    @Test
+    void aWriteThatIsInTheLogIsAnsweredInTheNextRole() {
+        Client client = open();
+        write(client, 0);
+        endRole();
+        assertEquals(1, client.connection.waitingCount());
+        begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
+        assertEquals(0, client.connection.waitingCount());
+        assertTrue(client.connection.queue().isEmpty());
+    }
+
+    /** The old leader has given it no place in the history, or not made that known: no server will ever carry it out. */
+    @Test
+    void unloggedWriteIsResubmitted() {
+        Client client = open();
+        long logged = fixture.proposals.lastZxid();
+        write(client, 0);
+        transitions.end(logged, logged, () -> {});
+        begin(Role.FOLLOWING, 2, logged);
+        assertRetried(client, OpCode.CREATE);
+        assertEquals(0, client.connection.waitingCount());
+    }
+
+    /** The next leader has it from the one before, and this server hears of it from the next. */
+    @Test
+    void writeCommittedByTheNextLeaderIsNotResubmitted() {
+        Client client = open();
+        long zxid = fixture.proposals.lastZxid();
+        transitions.end(zxid, zxid, () -> {});
+        begin(Role.FOLLOWING, 2, zxid);
+        fixture.forwarder.forward(client.connection, Requests.request(OpCode.CREATE, 1, Requests.create("/a", false)));
+        transitions.end(zxid, zxid, () -> {});
+        long decided = Zxid.of(2, 1);
+        JuteWriter record = new JuteWriter(64);
+        TxnHeader header = new TxnHeader(client.sessionId(), 1, decided, 1);
+        TxnCodec.write(record, header, new Txn.Rejected(-1), null);
+        fixture.forwarder.logged(decided, record.toByteArray());
+        begin(Role.FOLLOWING, 3, decided);
+        assertEquals(0, client.connection.waitingCount());
+        assertTrue(client.connection.queue().isEmpty());
+        assertTrue(fixture.owns(client.connection));
+    }
+
+    /**
+     * The leader has never ceased to lead: it takes the sessions for those of the link that was lost, and may still carry out what it was asked for over
+     * it.
+     */
+    @Test
+    void clientsComeBackByThemselvesWhenTheLeaderIsTheSameAsBefore() {
+        Client writing = open();
+        Client idle = open();
+        long zxid = fixture.proposals.lastZxid();
+        transitions.end(zxid, zxid, () -> {});
+        begin(Role.FOLLOWING, 2, zxid);
+        fixture.forwarder.forward(writing.connection, Requests.request(OpCode.CREATE, 1, Requests.create("/a", false)));
+        transitions.end(zxid, zxid, () -> {});
+        begin(Role.FOLLOWING, 2, zxid);
+        assertTrue(writing.connection.isAbandoned());
+        assertTrue(idle.connection.isAbandoned());
+    }
+
+    /** The transport keeps the first connection for a while, because its other end does not answer. */
+    @Test
+    void aWriteOfAClientThatHasComeBackIsForgottenOnce() {
+        Client first = open();
+        long zxid = fixture.proposals.lastZxid();
+        transitions.end(zxid, zxid, () -> {});
+        begin(Role.FOLLOWING, 2, zxid);
+        fixture.forwarder.forward(first.connection, Requests.request(OpCode.CREATE, 1, Requests.create("/a", false)));
+        Client second = fixture.resume(first.sessionId());
+        connections.add(second.connection);
+        fixture.commitFromLeader(first.sessionId(), 1, new Txn.Rejected(-1));
+        fixture.commitMove();
+        zxid = fixture.proposals.lastZxid();
+        transitions.end(zxid, zxid, () -> {});
+        begin(Role.FOLLOWING, 3, zxid);
+        assertTrue(first.connection.isAbandoned());
+        assertEquals(0, first.connection.waitingCount());
+        assertTrue(fixture.owns(second.connection));
+    }
+
+    @Test
+    void truncatedWritesAreResubmittedInOrderOnTheSameConnection() {
+        Client client = open();
+        long kept = fixture.proposals.lastZxid();
+        write(client, 0);
+        fixture.write(client, OpCode.CREATE2, Requests.create("/b", false));
+        endRole();
+        fixture.forwarder.discardProposalsAfter(kept);
+        assertEquals(
+                OpCode.CREATE,
+                client.connection.forwardedWrites().element().request().code());
+        begin(Role.FOLLOWING, 2, kept);
+        List<OpCode> again = new ArrayList<>();
+        RequestQueue queue = client.connection.queue();
+        for (Request first = queue.first(); first != null; first = queue.first()) {
+            again.add(first.code());
+            queue.removeFirst();
+        }
+        assertEquals(List.of(OpCode.CREATE, OpCode.CREATE2), again);
+    }
+
+    @Test
+    void aConnectionIsClosedWhenItsSessionHasMovedDuringTheElection() {
+        Client client = open();
+        long zxid = fixture.proposals.lastZxid();
+        write(client, 0);
+        transitions.end(zxid, zxid, () -> {});
+        fixture.logFromLeader(
+                client.sessionId(), MoveRecords.token(2, 1), new Txn.Rejected(ErrorCode.SESSION_MOVED.code()));
+
+        begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
+
+        assertTrue(client.connection.isAbandoned());
+        assertTrue(client.connection.queue().isEmpty(), "its write must not be retried");
+        assertTrue(fixture.proposals.hasCredit());
+    }
+
+    @Test
+    void connectionsAreClosedUnderANewLeaderWithoutFencing() {
+        Client client = open();
+        endRole();
+
+        transitions.begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid(), OptionalLong.empty());
+
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    @Test
+    void connectionsAreClosedAtOnceWhenALeaderWithoutFencingIsLost() {
+        endRole();
+        transitions.begin(Role.LEADING, 2, 0, OptionalLong.empty());
+        Client client = open();
+
+        endRole();
+
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    @Test
+    void connectionsAreClosedWhenThisServerHasMissedAnEpoch() {
+        Client client = open();
+        endRole();
+
+        transitions.begin(Role.FOLLOWING, 3, fixture.proposals.lastZxid(), OptionalLong.of(2));
+
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    /** The new leader may have been replaced already, so only a new quorum round can complete the sync. */
+    @Test
+    void aPendingSyncIsRetriedWithTheNewLeader() {
+        Client client = open();
+        fixture.forwarder.sync(client.connection, Requests.request(OpCode.SYNC, 1, new byte[] {0, 0, 0, 1, '/'}));
+        endRole();
+
+        begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
+
+        assertRetried(client, OpCode.SYNC);
+    }
+
+    @Test
+    void clientIsDisconnectedWhenNoLeaderIsElectedInTime() {
+        Client idle = open();
+        endRole();
+        fixture.clock.forward(EnsembleOptions.DEFAULT.leaderWaitMillis() - 1);
+        retention.run(fixture.clock.monotonicMillis());
+        assertFalse(idle.connection.isAbandoned());
+        fixture.clock.forward(1);
+        retention.run(fixture.clock.monotonicMillis());
+        assertTrue(idle.connection.isAbandoned());
+        assertFalse(retention.waitsForLeader(fixture.newClient().connection), "its requests are taken up, and dropped");
+    }
+
+    /** A snapshot of the leader's replaces it: no event tells of what happened in between. */
+    @Test
+    void clientIsDisconnectedWhenTheStateIsReplaced() {
+        Client idle = open();
+        endRole();
+        transitions.prepareForReload();
+        assertTrue(idle.connection.isAbandoned());
+        assertTrue(retention.waitsForLeader(fixture.newClient().connection), "new clients wait for the role");
+    }
+
+    @Test
+    void clientWhoseSessionEndedDuringTheTransitionIsDisconnected() {
+        Client idle = open();
+        endRole();
+        fixture.state.sessions().remove(idle.sessionId());
+        begin(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
+        assertTrue(idle.connection.isAbandoned());
+    }
+
+    /** Clients are to be let go, and words answered, however long the log waits for a disk or a leader. */
+    @Test
+    void queuedLogRecordsHoldNoCreditWithoutARole() {
+        Client client = open();
+        while (fixture.proposals.hasCredit()) {
+            write(client, 0);
+        }
+        endRole();
+        assertFalse(fixture.proposals.queue().isEmpty());
+        assertTrue(fixture.proposals.hasCredit());
+    }
+
+    /** Ends the role of a server that waits only briefly by default, during an outage of all members. */
+    private ConnectionRetention sharedOutage() {
+        endRole();
+        ConnectionRetention brief = retention(
+                fixture,
+                connections,
+                new EnsembleOptions(
+                        true, BRIEF_WAIT_MILLIS, EnsembleOptions.NEVER, EnsembleOptions.DEFAULT.sessionScope()));
+        brief.startWait(fixture.clock.monotonicMillis());
+        brief.outageShared(true);
+        return brief;
+    }
+
+    private void forward(ConnectionRetention brief, long millis) {
+        fixture.clock.forward(millis);
+        brief.run(fixture.clock.monotonicMillis());
+    }
+
+    @Test
+    void aSharedOutageKeepsAClientForHalfOfItsTimeout() {
+        Client client = open();
+        write(client, 0);
+        ConnectionRetention brief = sharedOutage();
+        forward(brief, TIMEOUT_MILLIS / 2 - 1);
+        assertTrue(brief.waitsForLeader(client.connection));
+        assertEquals(1, client.connection.waitingCount());
+        assertFalse(brief.waitsForLeader(fixture.newClient().connection));
+        forward(brief, BRIEF_WAIT_MILLIS);
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    @Test
+    void clientIsDisconnectedOnceAnotherMemberMayServe() {
+        Client client = open();
+        ConnectionRetention brief = sharedOutage();
+        forward(brief, BRIEF_WAIT_MILLIS);
+        assertFalse(client.connection.isAbandoned());
+        brief.outageShared(false);
+        forward(brief, BRIEF_WAIT_MILLIS);
+        assertTrue(client.connection.isAbandoned());
+    }
+
+    @Test
+    void aReplayDisconnectsTheClientsAndEmptiesTheQueue() {
+        Client client = open();
+        write(client, 0);
+        endRole();
+        transitions.replay(fixture.proposals.lastZxid());
+        assertTrue(client.connection.isAbandoned());
+        assertTrue(fixture.proposals.queue().isEmpty());
+        assertEquals(fixture.proposals.lastZxid(), fixture.state.tree().lastZxid());
+    }
+
+    private void assertRetried(Client client, OpCode code) {
+        assertEquals(1, client.connection.queue().size());
+        assertEquals(
+                code, Objects.requireNonNull(client.connection.queue().first()).code());
+        assertSame(client.connection, fixture.runQueue.beginTurn());
+    }
+
+    @Test
+    void readOnlyModeIsSuspendedDuringASynchronization() {
+        transitions.end(0, 0, () -> {});
+        ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
+        RoleTransitions learner = transitions(fixture, retention, readOnly);
+        long later = Long.MAX_VALUE - 1;
+        readOnly.run(later);
+        assertTrue(fixture.role.readsOnly());
+
+        learner.synchronizationStarted();
+        assertFalse(fixture.role.readsOnly());
+        learner.prepareForReload();
+        readOnly.run(later);
+        assertFalse(fixture.role.readsOnly());
+
+        learner.electionStarted();
+        readOnly.run(later);
+        assertTrue(fixture.role.readsOnly());
+    }
+
+    @Test
+    void theWaitForReadOnlyModeStartsWithTheFirstElection() {
+        transitions.end(0, 0, () -> {});
+        ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
+        RoleTransitions starting = transitions(fixture, retention, readOnly);
+        fixture.clock.forward(1_500);
+        starting.electionStarted();
+        long deadline = fixture.clock.monotonicMillis() + 2_000;
+        fixture.clock.forward(1_000);
+        starting.electionStarted();
+
+        readOnly.run(deadline - 1);
+        assertFalse(fixture.role.readsOnly());
+        readOnly.run(deadline);
+        assertTrue(fixture.role.readsOnly());
+    }
+
+    @Test
+    void incompleteDataSuspendsReadOnlyModeUntilTheNextRole() {
+        transitions.end(0, 0, () -> {});
+        ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
+        RoleTransitions learner = transitions(fixture, retention, readOnly);
+        long later = Long.MAX_VALUE - 1;
+        readOnly.run(later);
+
+        learner.dataIncomplete();
+        assertFalse(fixture.role.readsOnly());
+        learner.synchronizationStarted();
+        learner.electionStarted();
+        readOnly.run(later);
+        assertFalse(fixture.role.readsOnly());
+
+        learner.begin(Role.FOLLOWING, 9, 0, OptionalLong.empty());
+        learner.end(0, 0, () -> {});
+        readOnly.run(later);
+        assertTrue(fixture.role.readsOnly());
+    }
+}

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.zookit</groupId>
+        <artifactId>zookit</artifactId>
+        <version>1.0.0</version>
+        <relativePath>../../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>zookit-pipeline-fixtures</artifactId>
+    <name>Zookit modules: pipeline-fixtures</name>
+    <description>Fake plugins and sample requests for the tests of the pipeline and the modules that attach to it.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-operation</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-integrity</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-storage-memory</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+    </dependencies>
+</project>
