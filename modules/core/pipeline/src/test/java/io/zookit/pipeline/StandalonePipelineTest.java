@@ -1,0 +1,161 @@
+package io.zookit.pipeline;
+
+import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.zookit.consensus.single.SingleConsensusProvider;
+import io.zookit.fixtures.EmptyContext;
+import io.zookit.fixtures.ManualClock;
+import io.zookit.fixtures.QueuedTransport;
+import io.zookit.fixtures.Requests;
+import io.zookit.fixtures.SilentConnection;
+import io.zookit.model.Acl;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
+import io.zookit.monitoring.words.FourLetterCommand;
+import io.zookit.monitoring.words.FourLetterCommands;
+import io.zookit.operation.Operations;
+import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ProtocolSelector;
+import io.zookit.pipeline.setup.ClientAddresses;
+import io.zookit.pipeline.stage.decode.CommandHandler;
+import io.zookit.spi.consensus.Consensus;
+import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.JuteWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A pipeline is a complete standalone server. Its stages and its log thread run here, from the bytes of requests to those of responses. */
+class StandalonePipelineTest {
+    private static final CommandHandler NO_COMMANDS = new CommandHandler() {
+        @Override
+        public FourLetterCommands commands() {
+            return new FourLetterCommands(Set.of());
+        }
+
+        @Override
+        public void submit(ClientConnection connection, FourLetterCommand command) {
+            throw new AssertionError("no command was sent");
+        }
+
+        @Override
+        public boolean isResponding(ClientConnection connection) {
+            return false;
+        }
+    };
+
+    private final QueuedTransport transport = new QueuedTransport();
+    private final SilentConnection client = new SilentConnection();
+    private int framesRead;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "member.Member",
+                "operator.Operators",
+                "node.Node",
+                "moves.SessionMovesProvider",
+                "diagnostics.DiagnosticsProvider",
+                "history.HistoryProvider"
+            })
+    void theOtherModulesAreAbsent(String name) {
+        assertThrows(ClassNotFoundException.class, () -> Class.forName("io.zookit." + name));
+    }
+
+    @Test
+    @Timeout(60)
+    void opensASessionAndServesAWriteAReadAndAWatch() throws InterruptedException {
+        Consensus consensus = new SingleConsensusProvider().create(new EmptyContext());
+        PipelineCore core = StandaloneFixture.core(
+                StandaloneFixture.parts(transport, consensus, new ManualClock(0), List.of(), List.of()));
+        try (Pipeline pipeline = new Pipeline(
+                core, new Standalone(core), new Operations(), NO_COMMANDS, ProtocolSelector.PLAIN, List.of())) {
+            pipeline.start(new ClientAddresses(Optional.of(client.peer().localAddress()), Optional.empty(), -1));
+            transport.runUntil(core.server.role()::serves);
+            ByteReceiver server = transport.open(client);
+
+            send(server, Requests.connect(0, new byte[0])::writePayload);
+            JuteReader connected = nextFrame();
+            assertEquals(0, connected.readInt(), "the protocol version");
+            assertEquals(TIMEOUT_MILLIS, connected.readInt());
+            assertNotEquals(0, connected.readLong(), "the session id");
+
+            send(server, 1, OpCode.CREATE, body -> {
+                body.writeString("/a");
+                body.writeBuffer(new byte[] {1});
+                body.writeAcls(Acl.OPEN_UNSAFE);
+                body.writeInt(0);
+            });
+            assertEquals("/a", nextResponse(1).readString());
+
+            send(server, 2, OpCode.GET_DATA, body -> {
+                body.writeString("/a");
+                body.writeBoolean(true);
+            });
+            assertArrayEquals(new byte[] {1}, nextResponse(2).readBuffer());
+
+            send(server, 3, OpCode.SET_DATA, body -> {
+                body.writeString("/a");
+                body.writeBuffer(new byte[] {2});
+                body.writeInt(0);
+            });
+            JuteReader event = nextResponse(-1);
+            assertEquals(3, event.readInt(), "NodeDataChanged");
+            assertEquals(3, event.readInt(), "SyncConnected");
+            assertEquals("/a", event.readString());
+            assertEquals(2, nextResponse(3).readLong(), "the czxid");
+
+            send(server, 4, OpCode.GET_DATA, body -> {
+                body.writeString("/a");
+                body.writeBoolean(false);
+            });
+            assertArrayEquals(new byte[] {2}, nextResponse(4).readBuffer());
+            assertEquals(3, core.parts.storage().log().lastZxid(), "the session and both writes are in the log");
+        }
+    }
+
+    private void send(ByteReceiver server, int xid, OpCode code, Consumer<JuteWriter> body) {
+        send(server, payload -> {
+            payload.writeInt(xid);
+            payload.writeInt(code.code());
+            body.accept(payload);
+        });
+    }
+
+    private void send(ByteReceiver server, Consumer<JuteWriter> payload) {
+        JuteWriter writer = new JuteWriter(64);
+        int frame = writer.beginFrame();
+        payload.accept(writer);
+        writer.endFrame(frame);
+        ByteBuffer bytes = writer.toByteBuffer();
+        transport.deliver(server, bytes);
+        assertFalse(bytes.hasRemaining());
+    }
+
+    /** Checks the header of the next response, and returns its body. */
+    private JuteReader nextResponse(int xid) throws InterruptedException {
+        JuteReader response = nextFrame();
+        assertEquals(xid, response.readInt());
+        long unusedZxid = response.readLong();
+        assertEquals(ErrorCode.OK.code(), response.readInt());
+        return response;
+    }
+
+    private JuteReader nextFrame() throws InterruptedException {
+        transport.runUntil(() -> client.frames().size() > framesRead || client.isClosed());
+        assertFalse(client.isClosed());
+        return new JuteReader(client.frames().get(framesRead++));
+    }
+}
