@@ -113,8 +113,8 @@ final class RelayFixture {
                 },
                 AuditLog.to((failed, line) -> audited.add(line), "server"));
         EnsembleOptions ensemble = EnsembleOptions.DEFAULT;
-        SessionMoves moves = new SessionMovesProvider();
-        history = moves.createLog();
+        SessionMoves moves = new SessionMovesProvider().forMember();
+        history = moves.log();
         StateLoader loader = new StateLoader(parts, OPTIONS, history);
         Recovery.Recovered<SessionRecovery> recovered = repair.recover(loader::load);
         core = new PipelineCore(

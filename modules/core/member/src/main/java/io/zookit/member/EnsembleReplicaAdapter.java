@@ -5,8 +5,6 @@ import io.zookit.persistence.SnapshotPreloader;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.log.LogQueue;
-import io.zookit.pipeline.thread.BackgroundTasks;
-import io.zookit.pipeline.thread.InlineDispatchPolicy;
 import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;

@@ -157,7 +157,7 @@ public final class AcceptStage implements ConnectionHandler {
     }
 
     private boolean mayBeProxy(PeerFacts peer) {
-        return protocols.mayBeProxy(peer, () -> pluginCalls.during(() -> initialIdentities(peer)));
+        return pluginCalls.during(() -> protocols.mayBeProxy(peer, () -> initialIdentities(peer)));
     }
 
     /** Counts a new connection. Returns the limit that rejects it, or {@code null} if it is admitted. */

@@ -1,12 +1,13 @@
-package io.zookit.pipeline.thread;
+package io.zookit.member;
 
 import io.zookit.persistence.JobRunner;
+import io.zookit.pipeline.thread.Workers;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Runs tasks in order on one worker, which starts with the first task. Thread-safe. */
-public final class BackgroundTasks implements AutoCloseable {
+final class BackgroundTasks implements AutoCloseable {
     private final Workers workers;
     private final String role;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -14,13 +15,13 @@ public final class BackgroundTasks implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param role the purpose of the tasks, used in the thread name */
-    public BackgroundTasks(Workers workers, String role) {
+    BackgroundTasks(Workers workers, String role) {
         this.workers = workers;
         this.role = role;
     }
 
     /** Queues a task, which must handle its own exceptions. */
-    public synchronized void add(Runnable task) {
+    synchronized void add(Runnable task) {
         tasks.add(task);
         if (worker != null) {
             worker.wake();

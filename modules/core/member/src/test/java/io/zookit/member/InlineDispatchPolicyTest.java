@@ -1,7 +1,8 @@
-package io.zookit.pipeline.thread;
+package io.zookit.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.pipeline.thread.StateExecutor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,5 +1,6 @@
-package io.zookit.pipeline.thread;
+package io.zookit.member;
 
+import io.zookit.pipeline.thread.StateExecutor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -7,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * The consensus thread does a small amount of work itself, at the end of its cycle. It hands off larger amounts, so
  * that messages to and from other servers are not delayed.
  */
-public final class InlineDispatchPolicy {
+final class InlineDispatchPolicy {
     /** The most tasks that run inline: enough for one write and its related tasks. */
     private static final int INLINE_TASKS_MAX = 3;
 
@@ -17,7 +18,7 @@ public final class InlineDispatchPolicy {
 
     private volatile boolean reportsCycleEnd;
 
-    public InlineDispatchPolicy(StateExecutor executor) {
+    InlineDispatchPolicy(StateExecutor executor) {
         this.executor = executor;
     }
 
@@ -27,7 +28,7 @@ public final class InlineDispatchPolicy {
      *
      * @param tasks the number of tasks, as far as it is known; a value below 1 is treated as 1
      */
-    public void announce(long tasks) {
+    void announce(long tasks) {
         if (reportsCycleEnd) {
             announced.addAndGet(Math.max(1, tasks));
         } else {
@@ -39,7 +40,7 @@ public final class InlineDispatchPolicy {
      * Dispatches the announced work at the end of a consensus cycle. The calling thread must hold no locks. After the
      * first call, the consensus must call this method at the end of every cycle.
      */
-    public void consensusCycleEnded() {
+    void consensusCycleEnded() {
         if (!reportsCycleEnd) {
             reportsCycleEnd = true;
             executor.schedule();
@@ -54,7 +55,7 @@ public final class InlineDispatchPolicy {
     }
 
     /** Returns whether the consensus reports the end of each cycle, so that work can be deferred until then. */
-    public boolean reportsCycleEnd() {
+    boolean reportsCycleEnd() {
         return reportsCycleEnd;
     }
 }
