@@ -132,7 +132,7 @@ final class PipelineSettings {
                 config.number("znode.container.maxNeverUsedIntervalMs"));
     }
 
-    private static EnsembleOptions ensemble(Config config) {
+    static EnsembleOptions ensemble(Config config) {
         int readOnlyAfterMillis = Math.max(READ_ONLY_AFTER_MILLIS_MIN, config.tickTimeMillis());
         int holdMillis = whole(config, "session.electionHoldMillis");
         return new EnsembleOptions(

@@ -3,7 +3,6 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.config.Config;
-import io.zookit.monitoring.Machine;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.Staleness;
@@ -30,17 +29,10 @@ class PipelineSettingsTest {
 
     @Test
     void clientsAreHeldForHalfATickUnlessConfigured() {
-        assertEquals(
-                1_500,
-                PipelineSettings.ofNode(config("tickTime", 3_000), Machine.UNKNOWN)
-                        .ensemble()
-                        .get()
-                        .leaderWaitMillis());
+        assertEquals(1_500, PipelineSettings.ensemble(config("tickTime", 3_000)).leaderWaitMillis());
         assertEquals(
                 5_000,
-                PipelineSettings.ofNode(config("session.electionHoldMillis", 5_000), Machine.UNKNOWN)
-                        .ensemble()
-                        .get()
+                PipelineSettings.ensemble(config("session.electionHoldMillis", 5_000))
                         .leaderWaitMillis());
     }
 
