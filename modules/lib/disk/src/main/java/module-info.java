@@ -1,5 +1,4 @@
 /** Support for file-based storage plugins: replaceable file operations, directory locks and value files. */
-@SuppressWarnings("module") // The plugins are compiled later.
 module io.zookit.disk {
     requires transitive io.zookit.spi;
     requires jdk.unsupported;
@@ -7,7 +6,5 @@ module io.zookit.disk {
     requires static org.jspecify;
 
     exports io.zookit.disk;
-    exports io.zookit.disk.log to
-            io.zookit.storage.files,
-            io.zookit.storage.mapdb;
+    exports io.zookit.disk.internal;
 }

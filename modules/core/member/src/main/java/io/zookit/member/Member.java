@@ -186,7 +186,7 @@ public final class Member implements Replication, AutoCloseable {
                         digests,
                         repair,
                         configNode,
-                        roles,
+                        roles::dataIncomplete,
                         new ComparisonRequests(server, channel))
                 : nowMillis -> {};
         timers = List.of(leases, tracker, core.reaper, readOnly, voters, divergence, mailbox, largeWrites);

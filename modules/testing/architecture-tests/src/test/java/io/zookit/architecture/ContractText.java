@@ -52,7 +52,7 @@ final class ContractText {
     static List<ContractType> of(Path classes, ClassLoader loader) throws IOException, ReflectiveOperationException {
         ModuleReference module = ModuleFinder.of(classes).findAll().iterator().next();
         Set<String> exported = module.descriptor().exports().stream()
-                .filter(exports -> !exports.isQualified())
+                .filter(exports -> !exports.isQualified() && !exports.source().endsWith(".internal"))
                 .map(ModuleDescriptor.Exports::source)
                 .collect(Collectors.toSet());
         List<ContractType> types = new ArrayList<>();

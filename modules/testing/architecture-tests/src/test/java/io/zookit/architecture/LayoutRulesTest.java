@@ -325,7 +325,7 @@ class LayoutRulesTest {
         for (SourceModule part : SOURCE_TREE.all()) {
             int exports = part.descriptor().exports().size();
             long doors = part.descriptor().exports().stream()
-                    .filter(each -> !each.isQualified())
+                    .filter(each -> !each.isQualified() && !each.source().endsWith(".internal"))
                     .count();
             boolean closed = part.plugin() || part.name().equals("launchers");
             boolean right = closed

@@ -1,6 +1,6 @@
 package io.zookit.storage.files;
 
-import io.zookit.disk.log.LogFiles;
+import io.zookit.disk.internal.LogFiles;
 import java.nio.file.Path;
 
 /** The metadata that readers need for one log file: its path, first zxid, end offset and index. */

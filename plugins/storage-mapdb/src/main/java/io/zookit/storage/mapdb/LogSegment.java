@@ -1,6 +1,6 @@
 package io.zookit.storage.mapdb;
 
-import io.zookit.disk.log.LogFiles;
+import io.zookit.disk.internal.LogFiles;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;

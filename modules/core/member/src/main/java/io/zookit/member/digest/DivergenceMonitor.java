@@ -3,7 +3,6 @@ package io.zookit.member.digest;
 import io.zookit.integrity.DataRepair;
 import io.zookit.member.peer.ConfigNodeUpdater;
 import io.zookit.member.peer.DigestReports;
-import io.zookit.member.role.RoleTransitions;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberContext;
 import io.zookit.model.Zxid;
@@ -45,7 +44,7 @@ public final class DivergenceMonitor implements TimedTask {
     private final LeaderDigests digests;
     private final DataRepair repair;
     private final ConfigNodeUpdater configNode;
-    private final RoleTransitions roles;
+    private final Runnable onDiverged;
     private final ComparisonRequests requests;
 
     private List<DigestEvidence.Member> others = List.of();
@@ -77,7 +76,7 @@ public final class DivergenceMonitor implements TimedTask {
             LeaderDigests digests,
             DataRepair repair,
             ConfigNodeUpdater configNode,
-            RoleTransitions roles,
+            Runnable onDiverged,
             ComparisonRequests requests) {
         this.requests = requests;
         this.server = server;
@@ -86,7 +85,7 @@ public final class DivergenceMonitor implements TimedTask {
         this.digests = digests;
         this.repair = repair;
         this.configNode = configNode;
-        this.roles = roles;
+        this.onDiverged = onDiverged;
         this.observedMismatchZxid = digests.comparison().mismatchZxid();
         this.mismatchZxid = observedMismatchZxid;
         if (mismatchZxid != 0) {
@@ -249,7 +248,7 @@ public final class DivergenceMonitor implements TimedTask {
                 "The data of this server has diverged: the servers {} are a quorum with another digest. Serving no clients until it is repaired",
                 quorum);
         repairsWhenOutvoted = repair.repairCount();
-        roles.dataIncomplete();
+        onDiverged.run();
         server.ensemble().dataDiverged();
     }
 

@@ -1,4 +1,4 @@
-package io.zookit.disk.log;
+package io.zookit.disk.internal;
 
 import io.zookit.spi.storage.StorageException;
 import java.nio.file.Path;
