@@ -48,7 +48,7 @@ trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool}-c
 sed -E '/^[[:space:]]*(dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
   "$ZOOCFG" > "$work/zoo.cfg"
 printf '\n%s\n' "dataDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
-# An ensemble of one member needs the classes of a standalone server, and those of members too. It serves without its ports for other members,
+# An ensemble of one member needs nearly all classes of a standalone server, and those of members too. It serves without its ports for other members,
 # so they may be taken. Plugins that were chosen for a standalone server need not work in an ensemble.
 may_be_member() {
   [ -d "$ZOOPLUGINDIR/consensus-zab" ] || return 1

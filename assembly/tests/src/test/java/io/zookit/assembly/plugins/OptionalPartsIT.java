@@ -85,6 +85,8 @@ class OptionalPartsIT {
         assertEquals(List.of("zookit-diagnostics", "zookit-history", "zookit-session-moves"), absent);
         assertServes(server.connectString(), "/direct");
         assertServesMovingClient(server);
+        assertTrue(
+                server.process().text().contains("without the optional modules [session-moves, diagnostics, history]"));
         assertFalse(server.process().text().contains("WARN"), server.process()::text);
     }
 
@@ -202,12 +204,19 @@ class OptionalPartsIT {
         Path log = directory.resolve("classes.log");
         Map<String, String> environment = Map.of("JVMFLAGS", "-Xlog:class+load:file=" + log + ":none");
         try (Server standalone = Server.start(
-                Distribution.built(), directory, environment, "admin.serverPort=0", "4lw.commands.whitelist=*")) {
+                Distribution.built(),
+                directory,
+                environment,
+                "admin.serverPort=0",
+                "DigestAuthenticationProvider.superDigest=" + SUPER_DIGEST,
+                "4lw.commands.whitelist=*")) {
             assertServes(standalone.connectString(), "/app");
             assertServesMovingClient(standalone);
             for (String word : List.of("srvr", "mntr", "conf")) {
                 assertFalse(Server.word(standalone.port(), word).isEmpty(), word);
             }
+            tool(Distribution.built(), "reload", "127.0.0.1:" + standalone.port())
+                    .expect(0);
         }
         List<String> loaded = Files.readAllLines(log);
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith("io.zookit.pipeline.")));

@@ -63,16 +63,14 @@ final class ServerDiagnostics implements Diagnostics {
     public Map<String, ?> execute(MemberQuery query, SessionRoute sessions) {
         long argument = query.argument();
         return switch (query.kind()) {
-            case OWN_SESSIONS -> reports.page(argument, false, sessions);
-            case ALL_SESSIONS -> reports.page(argument, true, sessions);
+            case OWN_SESSIONS, ALL_SESSIONS -> reports.page(query, sessions);
             case SESSION -> reports.details(argument, sessions);
             case OWNER ->
                 OwnerReport.of(
                         server.state().tree(), query.path(), server.clock().wallMillis());
             case TOP -> rankings(argument);
             case SLOW_REQUESTS -> slow.report();
-            case CLOSE_SESSION -> close(argument, false, sessions);
-            case CLOSE_SESSION_NOW -> close(argument, true, sessions);
+            case CLOSE_SESSION, CLOSE_SESSION_NOW -> close(query, sessions);
             default -> throw new IllegalArgumentException(query.kind() + " is not a diagnostic query");
         };
     }
@@ -82,8 +80,10 @@ final class ServerDiagnostics implements Diagnostics {
         return answer.error() == null ? answer.facts() : MemberQueries.failure(answer.error());
     }
 
-    /** @param now whether a global session expires at once, although its client may still rely on its lease */
-    private Map<String, ?> close(long sessionId, boolean now, SessionRoute sessions) {
+    /** A session that is closed now expires although its client may still rely on its lease. */
+    private Map<String, ?> close(MemberQuery query, SessionRoute sessions) {
+        long sessionId = query.argument();
+        boolean now = query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW;
         Session<ClientConnection> session = server.state().findSession(sessionId);
         if (session == null || !sessions.revoke(session)) {
             return Map.of("accepted", false);

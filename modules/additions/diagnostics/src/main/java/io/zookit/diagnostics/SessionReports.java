@@ -10,6 +10,7 @@ import io.zookit.session.Session;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.MemberQuery;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -61,10 +62,11 @@ final class SessionReports {
         return new Client(usage.userNames(connection), address(connection.peer()));
     }
 
-    /** Returns sessions with ids above the given one. The field {@code next} continues an incomplete list. */
-    Map<String, ?> page(long afterId, boolean all, SessionRoute sessions) {
+    /** Returns sessions with ids above the query's argument. The field {@code next} continues an incomplete list. */
+    Map<String, ?> page(MemberQuery query, SessionRoute sessions) {
+        boolean all = query.kind() == MemberQuery.Kind.ALL_SESSIONS;
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-        long lastId = afterId;
+        long lastId = query.argument();
         for (int scanned = 0; scanned < PAGE_SCANNED_MAX && rows.size() < PAGE_ROWS_MAX; scanned++) {
             Session<ClientConnection> global = state.sessions().next(lastId);
             Session<ClientConnection> local = state.localSessions().next(lastId);

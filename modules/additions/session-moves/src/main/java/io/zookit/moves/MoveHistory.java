@@ -75,6 +75,11 @@ final class MoveHistory implements MoveLog {
         }
     }
 
+    @Override
+    public boolean checksMoves() {
+        return true;
+    }
+
     private static boolean isRelayed(int cxid) {
         return cxid == RelayConnect.cxid(cxid);
     }

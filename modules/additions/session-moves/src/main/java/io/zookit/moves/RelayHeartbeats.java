@@ -127,7 +127,7 @@ final class RelayHeartbeats implements TimedTask {
     private void beat(RelayConnection relay) {
         if (member != null) {
             if (member.role.serves()) {
-                relay.state.logsMoves(member.role.fencesSessions());
+                relay.state.logsMoves(member.leaderChecksMoves());
             }
             relay.state.unconfirmed(member.leases.isOverdue());
         }

@@ -63,7 +63,7 @@ final class RelayMoves {
     /** Prepares the replay and returns true, or refuses the move. The session's password must be valid. */
     boolean admit(MovingConnection relay, ConnectRequest request, Connect connect) {
         Move move = relay.move;
-        Txn rejection = role.fencesSessions()
+        Txn rejection = member.leaderChecksMoves()
                 ? history.refusal(request.sessionId(), move.cursor(), connect.token())
                 : MoveRecords.UNSUPPORTED;
         if (rejection != null) {

@@ -37,7 +37,7 @@ final class RelayState {
     /** Present from the admission of a move until its replay ends. */
     private @Nullable WatchReplay replay;
 
-    /** Whether the leader logs reconnects, without which no move can be checked. */
+    /** Whether the leader logs reconnects and checks moves against them. */
     private boolean logsMoves;
 
     /** Whether the leader has left lease renewals unconfirmed for a while. */
@@ -112,7 +112,7 @@ final class RelayState {
 
     // ---- the flags of notices
 
-    /** Records whether the current leader logs reconnects. */
+    /** Records whether the current leader checks moves. */
     void logsMoves(boolean logs) {
         logsMoves = logs;
     }

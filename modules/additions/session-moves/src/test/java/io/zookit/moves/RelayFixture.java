@@ -152,6 +152,12 @@ final class RelayFixture {
         return new Relay(transport, connection);
     }
 
+    /** Runs the timers as if time had passed, after a relay has read its output. */
+    void runTimers(long laterMillis, Relay relay) {
+        relay.transport().take(relay.transport().pendingBytes());
+        relays.timers().forEach(timer -> timer.run(core.server.clock().monotonicMillis() + laterMillis));
+    }
+
     boolean owns(ClientConnection connection) {
         return connection.ownsSession(member.role.term());
     }

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
+import io.zookit.member.peer.StatusAttributes;
+import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MoveRecords;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.moves.RelayFixture.Relay;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RelayConnect;
@@ -106,6 +109,26 @@ class RelayMovesTest {
         fixture.core.replies.close(relay.connection());
 
         assertFalse(fixture.owns(relay.connection()));
+    }
+
+    @Test
+    void underALeaderWithoutMovesARelayIsNotMovableAndProposesNothing() {
+        become(Role.FOLLOWING, true);
+        MemberAttributes leader = new MemberAttributes(published -> {});
+        StatusAttributes.publishLeadership(leader, 1);
+        StatusAttributes.publishRefusesMoves(leader);
+        Relay served = fixture.move(SESSION);
+        fixture.commitMove();
+        fixture.core.replies.flush();
+        assertTrue(lastNotice(served).has(RelayNotice.MOVABLE));
+
+        fixture.member.attributes.reported(List.of(new MemberReport(2, true, true, leader.own())));
+        fixture.consensus.drainCalls();
+        fixture.runTimers(1_000, served);
+        fixture.core.replies.flush();
+        assertFalse(lastNotice(served).has(RelayNotice.MOVABLE));
+        assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
+        assertEquals(List.of(), fixture.consensus.drainCalls());
     }
 
     @Test

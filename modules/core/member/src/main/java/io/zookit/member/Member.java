@@ -109,6 +109,9 @@ public final class Member implements Replication, AutoCloseable {
 
         channel = new MemberChannel(server);
         attributes = new MemberAttributes(consensus::publishAttributes);
+        if (!moves.checksMoves()) {
+            StatusAttributes.publishRefusesMoves(attributes);
+        }
         AuthorizationSupport authorization =
                 new AuthorizationSupport(parts.authorizers().keySet(), serverId, attributes);
         extensions = new ExtensionSupport(core::newExtensions, role, attributes, authorization);
@@ -216,6 +219,11 @@ public final class Member implements Replication, AutoCloseable {
             InetSocketAddress plain = core.port.bound().equals(secure) ? null : core.port.bound();
             StatusAttributes.publish(attributes, plain, secure);
         });
+    }
+
+    /** Returns whether the leader logs reconnects and checks conditional moves. Call only on the state thread. */
+    public boolean leaderChecksMoves() {
+        return role.fencesSessions() && !StatusAttributes.leaderRefusesMoves(attributes.reports(), role);
     }
 
     /** Returns the number of clients that wait for a response from the leader. */

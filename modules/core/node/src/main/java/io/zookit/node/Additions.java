@@ -2,6 +2,8 @@ package io.zookit.node;
 
 import io.zookit.operator.Diagnostics;
 import io.zookit.operator.HistoryJobs;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
@@ -10,6 +12,21 @@ public record Additions(
         Optional<SessionMoves.Provider> sessionMoves,
         Optional<Diagnostics.Provider> diagnostics,
         Optional<HistoryJobs.Provider> history) {
+    /** Returns the names of the modules that are absent. */
+    public List<String> omitted() {
+        List<String> names = new ArrayList<>();
+        if (sessionMoves.isEmpty()) {
+            names.add("session-moves");
+        }
+        if (diagnostics.isEmpty()) {
+            names.add("diagnostics");
+        }
+        if (history.isEmpty()) {
+            names.add("history");
+        }
+        return names;
+    }
+
     /** Finds the modules on the module path or the class path. */
     public static Additions find() {
         ClassLoader loader = Additions.class.getClassLoader();

@@ -258,10 +258,9 @@ public final class Node implements AutoCloseable {
     /** Stops all components. Unacknowledged writes may be lost. The transport must already be closed. Idempotent. */
     @Override
     public void close() {
-        pipeline.close();
-        if (member != null) {
-            member.close();
+        try (operators;
+                member) {
+            pipeline.close();
         }
-        operators.close();
     }
 }

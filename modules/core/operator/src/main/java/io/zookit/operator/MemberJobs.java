@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadFactory;
  * Runs each {@link MemberJob} on its own thread, while the operator's tool polls for its output. Every poll is a short query, so a job may take
  * any time and produce any amount of output. A job is cancelled if the polls stop.
  *
- * <p>Used only by the state thread, except for  {@link #close}.
+ * <p>Used only by the state thread, except for {@link #close}.
  */
 final class MemberJobs implements TimedTask, AutoCloseable {
     /** The limit for each kind, so that history queries cannot keep an operator from freeing disk space. */

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Runs the reloads that clients request, and retains their reports. A reload reads files and calls plugins, so it runs
  * on a thread of its own, which exists only while there is work.
  *
- * <p>Used only by the state thread, except for  {@link #close}.
+ * <p>Used only by the state thread, except for {@link #close}.
  */
 final class ReloadRequests implements ReloadControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadRequests.class);

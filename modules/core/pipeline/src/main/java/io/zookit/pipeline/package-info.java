@@ -1,13 +1,13 @@
 /**
- * The request pipeline, built from stages that LMAX Disruptor ring buffers connect. {@link io.zookit.pipeline.Pipeline}
- * assembles and runs them. The module's README describes each stage.
+ * The request pipeline, built from stages that LMAX Disruptor ring buffers connect. {@link io.zookit.pipeline.PipelineCore}
+ * and {@link io.zookit.pipeline.Pipeline} build and run them. The module's README describes each stage.
  *
  * <pre>
  *   client ─► transport thread      AcceptStage · DecodeStage (AuthenticateStage for credentials)
  *                │  request ring (many producers, one consumer)
  *                ▼
  *             state thread          PrepareStage · ProposeStage
- *                │  read: immediate response, unless the session has a write in flight
+ *                │  read: immediate response, unless the connection has a write in flight
  *                ▼  write: becomes a transaction with a zxid
  *             consensus ─► log ring ─► log thread    LogStage: appends a batch, syncs once
  *                │  durable; CommitStage holds the committed zxid

@@ -115,7 +115,9 @@ final class ServerReloader implements ConfigReloader {
                 new ArrayList<>(changes.names(reloadable.or(removedUnknown).negate()));
         applied.removeAll(policies.failed());
         needRestart.addAll(policies.failed());
-        lower.ifPresent(limit -> warnings.add(limit.description()));
+        if (lower.isPresent()) {
+            warnings.add(lower.get().description());
+        }
         // A connected voter may be the next to reload.
         if (lower.isPresent()
                 && !lower.get().connected()

@@ -160,6 +160,11 @@ public final class ZookitServer implements AutoCloseable {
 
     private void run(Config config, PluginSource source, Surroundings surroundings, Plugins plugins) {
         Additions additions = Additions.find();
+        if (!additions.omitted().isEmpty()) {
+            LOG.info(
+                    "Running without the optional modules {}, which are not on the module path or class path",
+                    additions.omitted());
+        }
         TrustedGateways.check(config, plugins.authSchemes(), additions);
         RequiredSchemes.check(config, plugins.authSchemes());
         if (config.secureClientPort().isPresent()) {

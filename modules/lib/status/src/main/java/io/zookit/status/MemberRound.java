@@ -4,6 +4,7 @@ import io.zookit.wire.ControlRequest;
 import io.zookit.wire.MemberQuery;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -60,15 +61,16 @@ final class MemberRound {
     /**
      * Returns a member's result, which is empty if the member is missing.
      *
-     * @throws QueryException if every member omits the module that the query needs
+     * @throws QueryException if no member can respond, and one of them omits the module that the query needs
      */
     Fields ask(long serverId, MemberQuery query) throws InterruptedException {
         try {
             return missing.containsKey(serverId) ? new Fields() : run(channel, serverId, query);
         } catch (QueryException failed) {
             missing.put(serverId, String.valueOf(failed.getMessage()));
-            if (ids().stream().allMatch(this::omitsModule)) {
-                throw cannotRespond(serverId);
+            Optional<Long> omitting = ids().stream().filter(this::omitsModule).findFirst();
+            if (omitting.isPresent() && missing.keySet().containsAll(ids())) {
+                throw cannotRespond(omitting.get());
             }
             return new Fields();
         }

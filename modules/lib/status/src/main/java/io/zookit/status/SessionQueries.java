@@ -60,7 +60,9 @@ public final class SessionQueries {
                     sessions.pollLastEntry();
                 }
             }
-            kind = Kind.OWN_SESSIONS;
+            if (!round.missing().containsKey(member)) {
+                kind = Kind.OWN_SESSIONS;
+            }
         }
         // Only the leader knows that a session is closing, and it may not know the user.
         sessions.values().removeIf(wanted.negate());

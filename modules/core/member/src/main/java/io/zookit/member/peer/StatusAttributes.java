@@ -20,6 +20,7 @@ public final class StatusAttributes {
     private static final String PLAIN = "client.address";
     private static final String SECURE = "client.secureAddress";
     private static final String LED_EPOCH = "leader.epoch";
+    private static final String REFUSES_MOVES = "moves.refused";
 
     private StatusAttributes() {}
 
@@ -43,6 +44,21 @@ public final class StatusAttributes {
         attributes.put(LED_EPOCH, Long.toString(epoch));
         // The leader's digest is the reference.
         DigestReports.publish(attributes, 0);
+    }
+
+    /** Publishes that this server refuses conditional moves when it leads. */
+    public static void publishRefusesMoves(MemberAttributes attributes) {
+        attributes.put(REFUSES_MOVES, "true");
+    }
+
+    /** Returns whether the current leader has published that it refuses conditional moves. */
+    public static boolean leaderRefusesMoves(List<MemberReport> reports, MemberRole role) {
+        for (MemberReport member : reports) {
+            if (member.attributes().containsKey(REFUSES_MOVES) && leads(member, role)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether a member has published that it leads the current epoch. */

@@ -9,6 +9,10 @@ public interface MoveLog extends TxnHistory {
     /** Retains nothing, and refuses every conditional move. */
     MoveLog NONE = new MoveLog() {};
 
+    default boolean checksMoves() {
+        return false;
+    }
+
     /** Checks the condition of a move against the applied transactions. Returns one of the refusals in {@link MoveRecords}, or {@code null}. */
     default @Nullable Txn refusal(long sessionId, long cursor, int token) {
         return MoveRecords.UNSUPPORTED;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * connection. Call only on the transport thread.
  */
 public interface Admission {
-    /** Admits every peer. */
-    Admission UNLIMITED = new Admission() {};
+    /** The admission of a connection that no limit has counted. */
+    Admission UNCOUNTED = new Admission() {};
 
     /** Admits a peer that acts for itself. */
     default @Nullable String admit() {
@@ -23,6 +23,6 @@ public interface Admission {
      * @param whenClosed runs when an admitted connection is closed
      */
     default @Nullable String admitFor(PeerFacts client, Runnable whenClosed) {
-        return null;
+        return "the connection has not been accepted";
     }
 }

@@ -18,7 +18,7 @@ public final class ConnectionInput {
     }
 
     private Phase phase = Phase.NEW;
-    private Admission admission = Admission.UNLIMITED;
+    private Admission admission = Admission.UNCOUNTED;
     private long readNanos;
     private long receivedBytes;
 

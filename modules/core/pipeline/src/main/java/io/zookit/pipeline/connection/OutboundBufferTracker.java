@@ -234,7 +234,7 @@ public final class OutboundBufferTracker {
     /** Closes a connection immediately, and discards its output and the requests that have not started. */
     public void abort(ClientConnection connection) {
         byte[] lastFrame = refresh(connection) == null
-                ? connection.protocol().end(Closure.FINAL, "the member is short of memory")
+                ? connection.protocol().end(Closure.FINAL, "the server is short of memory")
                 : null;
         connection.abandon();
         connection.markClosed();

@@ -112,7 +112,6 @@ public final class SessionTracker implements TimedTask {
     public void end() {
         expired.clear();
         revocations.clear();
-
         state.sessions().forEach(session -> expiry.remove(session.id()));
     }
 

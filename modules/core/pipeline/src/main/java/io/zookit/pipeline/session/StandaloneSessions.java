@@ -90,6 +90,10 @@ public final class StandaloneSessions implements SessionRoute {
     }
 
     private void created(TxnHeader header, int timeoutMillis, @Nullable ClientConnection requester) {
+        if (state.sessions().find(header.sessionId()) != null) {
+            // The clock was set back across a restart, so an id repeats. The requester times out, and tries again.
+            return;
+        }
         Session<ClientConnection> session = state.sessions().add(header.sessionId(), timeoutMillis);
         session.created(header.timeMillis());
         tracker.track(session.id(), timeoutMillis);

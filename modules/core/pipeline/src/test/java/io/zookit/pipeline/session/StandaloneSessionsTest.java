@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.fixtures.Requests;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
 import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -109,6 +110,16 @@ class StandaloneSessionsTest {
         StandaloneFixture starting = new StandaloneFixture();
         assertTrue(starting.open().transport.isClosed());
         assertEquals(List.of(), starting.consensus.drainCalls());
+    }
+
+    @Test
+    void aRepeatedSessionIdLeavesItsOwnerConnected() {
+        Client owner = open();
+        fixture.core.propose.propose(
+                fixture.core.propose.nextHeader(owner.sessionId(), 0), new Txn.CreateSession(TIMEOUT_MILLIS));
+        fixture.commit();
+        assertAttached(owner.sessionId(), owner);
+        assertEquals(1, fixture.state.sessions().size());
     }
 
     @Test

@@ -222,10 +222,10 @@ public final class ReplyStage implements ConnectionOutput {
         unread.abort(connection);
     }
 
-    /** Closes a connection after its buffered output has been sent.  */
+    /** Closes a connection after its buffered output has been sent. */
     public void close(ClientConnection connection) {
         if (connection.session() != null) {
-            endProtocol(connection, Closure.FINAL, "the member has closed the connection");
+            endProtocol(connection, Closure.FINAL, "the server has closed the connection");
         }
         handOver(connection);
         unread.close(connection);
