@@ -17,6 +17,12 @@ public record Acl(int permissions, Id id) {
     /** Denies access to everyone except the superuser. An empty list would grant all permissions to everyone. */
     public static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
 
+    /** Returns an entry that shares its scheme, and the id {@code world:anyone}, with other entries. This saves memory in large trees. */
+    public static Acl of(int permissions, String scheme, String id) {
+        Id identity = new Id(scheme.intern(), id);
+        return new Acl(permissions, identity.equals(Id.ANYONE) ? Id.ANYONE : identity);
+    }
+
     // Implemented by hand: the first call of a generated record method adds 20 ms or more to startup.
     @Override
     public boolean equals(@Nullable Object other) {

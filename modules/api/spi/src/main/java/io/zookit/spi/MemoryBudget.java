@@ -103,7 +103,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return heapBytes / 32;
     }
 
-    /** Returns the ceiling for a transport's buffers of partially received requests, in either kind of memory. */
+    /** Returns the ceiling for the received parts of incomplete requests, in either kind of memory. Their buffers may be twice as large. */
     public long inputBufferBytes() {
         return Math.min(heapBytes, directBytes) / 4;
     }

@@ -27,6 +27,7 @@ public final class StoredValues {
     public static final String SESSION_SECRET = "sessionSecret";
     public static final String SNAPSHOT_FORMAT = "snapshotFormat";
     public static final String POSITION = "durablePosition";
+    public static final String VOTER_LIMITS = "voterLimits";
 
     /** A second copy of the membership. Without its membership, a member might not find the others, or might lead alone. */
     public static final String MEMBERSHIP_COPY = "membershipCopy";
@@ -51,6 +52,7 @@ public final class StoredValues {
             MEMBERSHIP_SETTLED,
             POSITION,
             SESSION_SECRET,
+            VOTER_LIMITS,
             ACCEPTED_EPOCH);
 
     private static final int HEX = 16;

@@ -45,7 +45,6 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private final InlineDispatchPolicy dispatch;
     private final LogQueue log;
     private final CommitStage commit;
-    private final BackgroundTasks bookkeeping;
 
     private Role role = Role.LOOKING;
 
@@ -72,7 +71,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         this.dispatch = new InlineDispatchPolicy(core.executor);
         this.log = core.log.queue();
         this.commit = core.commit;
-        this.bookkeeping = new BackgroundTasks(core.parts.workers(), "bookkeeping");
+
         this.unchargedBytesMax = core.memory.budget().replicationBytes() / 4;
         this.loggedZxid = core.proposals.lastZxid();
         core.snapshots.suspend();
@@ -181,12 +180,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void inBackground(Runnable work) {
-        bookkeeping.add(work);
-    }
-
-    /** Waits for the task that is writing to the storage, and starts no further one. */
-    void stopBookkeeping() {
-        bookkeeping.close();
+        member.bookkeeping.add(work);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.zookit.member.peer.DigestReports;
 import io.zookit.member.peer.ExtensionSupport;
 import io.zookit.member.peer.MemberMailbox;
 import io.zookit.member.peer.StatusAttributes;
+import io.zookit.member.peer.StoredVoterLimits;
 import io.zookit.member.peer.VoterBudgets;
 import io.zookit.member.role.ElectionHistory;
 import io.zookit.member.role.ReadOnlyMode;
@@ -77,6 +78,7 @@ public final class Member implements Replication, AutoCloseable {
     final ApplyStage apply;
     final ReadOnlyMode readOnly;
     final StateReloader reloader;
+    final BackgroundTasks bookkeeping;
 
     private final PipelineCore core;
     private final ExtensionSupport extensions;
@@ -116,7 +118,14 @@ public final class Member implements Replication, AutoCloseable {
                 new AuthorizationSupport(parts.authorizers().keySet(), serverId, attributes);
         extensions = new ExtensionSupport(core::newExtensions, role, attributes, authorization);
         configNode = new ConfigNodeUpdater(server.state(), core.proposals, server.clock());
-        voters = new VoterBudgets(server, serverId, attributes, core.dataLimit, configNode::text);
+        bookkeeping = new BackgroundTasks(parts.workers(), "bookkeeping");
+        voters = new VoterBudgets(
+                server,
+                serverId,
+                attributes,
+                core.dataLimit,
+                configNode::text,
+                new StoredVoterLimits(parts.storage().values(), bookkeeping::add));
         mailbox = new MemberMailbox(server, channel, attributes, serverId);
         largeWrites = new LargeWritePermit(server, channel, core.memory, serverId);
 
@@ -285,6 +294,6 @@ public final class Member implements Replication, AutoCloseable {
     /** Waits for the task that is writing to the storage, and starts no further one. Call after the pipeline is closed. */
     @Override
     public void close() {
-        replica.stopBookkeeping();
+        bookkeeping.close();
     }
 }

@@ -3,6 +3,7 @@ package io.zookit.operation;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.model.Zxid;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.HeapLayout;
 import io.zookit.tree.PendingTree;
@@ -12,19 +13,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the limit on the heap memory used by znodes and sessions ({@code limits.dataBytes}), so that no voter runs
- * out of memory.
+ * Enforces the limit on the heap memory used by znodes and sessions ({@code limits.dataBytes}), so that no voter runs out
+ * of memory.
  *
- * <p>Above the limit, a write that adds data fails. Some additional memory is reserved for two kinds of write:
+ * <p>Above the limit, a write that adds data fails. Two kinds of write each have a {@link Reserve}:
  *
  * <ul>
  *   <li>creating ephemeral and container znodes, so that locks and elections keep working;
- *   <li>creating sessions, so that an operator can always connect and delete data.
+ *   <li>creating sessions, so that an operator can connect and delete data.
  * </ul>
- *
- * <p>Such a write is accepted if total usage is within the limit plus the reserves. The write is also accepted if all
- * objects of its kind (znodes of those two types, or sessions) fit into the reserve for that kind, which matters when a
- * server starts with data that already exceeds the limit.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -32,8 +29,8 @@ public final class DataLimit {
     /** The heap for a session without its connection: its entries in the session table, the expiry queue and the leader's table of owners. */
     private static final int SESSION_BYTES = 512;
 
-    /** The heap that a packed leaf gains with its first child, and keeps after that child is deleted. */
-    private static final int NEW_PARENT_BYTES = 100;
+    /** The layout in which the reserve for znodes is measured, because the voters' layouts may differ. */
+    private static final HeapLayout RESERVE_LAYOUT = new HeapLayout(false, 1 << 20);
 
     private static final int RESERVE_DIVISOR = 16;
 
@@ -41,8 +38,11 @@ public final class DataLimit {
     private Budget[] budgets = {};
     private ErrorCode error = CapacityError.DEFAULT;
 
-    /** The number of leaves that have become parents since the data was last within the limit plus the reserve. */
-    private long newParents;
+    private final Reserve znodeReserve = new Reserve();
+    private final Reserve sessionReserve = new Reserve();
+
+    /** The epoch in which the reserve for znodes was last measured. */
+    private long reserveEpoch;
 
     /**
      * The limit of one server.
@@ -127,23 +127,23 @@ public final class DataLimit {
             return txn;
         }
         pending.addTentatively(header, txn);
-        boolean isAboveReserve = false;
+        boolean isWithinLimit = true;
         for (Budget budget : budgets) {
             long total = pending.tentativeHeapBytes(budget.layout) + (long) sessions * SESSION_BYTES;
-            if (total > budget.bytes && !isExempt(pending, budget, total)) {
+            if (total > budget.bytes && !isExempt(pending, budget, Zxid.epoch(header.zxid()))) {
                 listener.exceeded(
                         Limit.DATA_BYTES,
                         () -> "Data limit reached: a write of session 0x" + Long.toHexString(header.sessionId())
                                 + " would raise the data to " + total + " bytes of heap, and the limit is "
                                 + budget.bytes
-                                + "; refused. Delete znodes, or increase the heap of every voter");
+                                + ", after the memory of watches and connections; refused. Delete znodes, or increase the heap of every voter");
                 return rejection(txn);
             }
-            isAboveReserve |= total - budget.bytes > budget.reserveBytes();
+            isWithinLimit &= total <= budget.bytes;
         }
-        newParents = isAboveReserve
-                ? newParents + pending.tentativeGrowth(HeapLayout.COMPACT).newParents()
-                : 0;
+        if (isWithinLimit) {
+            znodeReserve.reset();
+        }
         return txn;
     }
 
@@ -151,15 +151,19 @@ public final class DataLimit {
         return txn instanceof Txn.SetData || txn instanceof Txn.Create || txn instanceof Txn.SetAcl;
     }
 
-    private boolean isExempt(PendingTree pending, Budget budget, long total) {
+    private boolean isExempt(PendingTree pending, Budget budget, long epoch) {
         PendingTree.Growth growth = pending.tentativeGrowth(budget.layout);
-        if (growth.persistentBytes() > 0) {
-            return false;
+        if (growth.persistentBytes() > 0 || growth.totalBytes() <= 0) {
+            return growth.persistentBytes() <= 0;
         }
-        long parentBytes = growth.newParents() == 0 ? 0 : newParents * NEW_PARENT_BYTES;
-        return growth.totalBytes() <= 0
-                || total - budget.bytes <= budget.reserveBytes()
-                || pending.tentativeTransientHeapBytes(budget.layout) + parentBytes <= budget.reserveBytes();
+        long bytes = pending.tentativeGrowth(RESERVE_LAYOUT).totalBytes();
+        long level = pending.tentativeHeapBytes(RESERVE_LAYOUT) - bytes;
+        if (epoch != reserveEpoch) {
+            // Another leader may have had a higher limit, or none.
+            reserveEpoch = epoch;
+            znodeReserve.skipTo(level);
+        }
+        return znodeReserve.usedAt(level) + bytes <= budget.reserveBytes;
     }
 
     /**
@@ -189,9 +193,10 @@ public final class DataLimit {
      * @param sessions the number of global and local sessions on this server
      */
     public boolean admitsSession(DataTree tree, int sessions) {
+        update(tree, sessions);
         for (Budget budget : budgets) {
-            long excess = usedBytes(tree, sessions, budget.layout) - budget.bytes;
-            if (excess > 2 * budget.reserveBytes() && (long) sessions * SESSION_BYTES > budget.reserveBytes()) {
+            if (usedBytes(tree, sessions, budget.layout) > budget.bytes
+                    && sessionReserve.usedAt((long) sessions * SESSION_BYTES) >= budget.reserveBytes) {
                 listener.exceeded(
                         Limit.DATA_BYTES,
                         () -> "Data limit reached: " + sessions
@@ -201,5 +206,16 @@ public final class DataLimit {
             }
         }
         return true;
+    }
+
+    /**
+     * Restores the reserve for sessions if the data is within the limit. Call periodically, because other servers create sessions too.
+     *
+     * @param sessions the number of global and local sessions on this server
+     */
+    public void update(DataTree tree, int sessions) {
+        if (headroomBytes(tree, sessions) >= 0) {
+            sessionReserve.reset();
+        }
     }
 }

@@ -19,8 +19,11 @@ public record WatchLimits(long connectionBytes, long totalBytes, LongSupplier po
     /** No limits. */
     public static final WatchLimits UNLIMITED = new WatchLimits(0, 0);
 
+    /** The memory for watches in the pool, divided by this number, is reserved for connections with few watches. */
+    public static final int POOL_RESERVE_DIVISOR = 16;
+
     private static final int RESERVE_DIVISOR = 4;
-    private static final int POOL_RESERVE_DIVISOR = 16;
+
     private static final int RESERVE_CONNECTIONS = 128;
 
     /** In the pool, a connection may hold this multiple of what it leaves for other heavy users. */

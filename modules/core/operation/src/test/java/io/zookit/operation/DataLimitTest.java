@@ -81,6 +81,19 @@ class DataLimitTest {
         return count;
     }
 
+    /** Opens sessions until one is refused, and returns their number. */
+    private int openSessions(int existing) {
+        int sessions = existing;
+        while (limit.admitsSession(tree, sessions)) {
+            assertTrue(++sessions < 100_000, "no session was refused");
+        }
+        return sessions - existing;
+    }
+
+    private int takeLocks(String prefix) {
+        return fill(i -> ephemeral(prefix + i, Acl.OPEN_UNSAFE));
+    }
+
     private long used() {
         return DataLimit.usedBytes(tree, 1, HeapLayout.COMPACT);
     }
@@ -123,12 +136,11 @@ class DataLimitTest {
         fill(i -> create("/n" + i, 1_000));
         assertTrue(write(new Txn.Create(OpCode.CREATE_CONTAINER, "/lock", null, Acl.OPEN_UNSAFE, false, 0, -1)));
         assertTrue(fill(i -> ephemeral("/lock/" + i, Acl.OPEN_UNSAFE)) > 50);
-        assertEquals(LIMIT + RESERVE, used(), 10_000);
+        assertEquals(LIMIT + RESERVE * 3 / 4, used(), RESERVE / 4.0);
         assertFalse(
                 write(new Txn.Multi(List.of(delete("/lock/1"), create("/p", 0)))), "the reserve cannot be converted");
 
-        assertTrue(limit.admitsSession(tree, 100));
-        assertFalse(limit.admitsSession(tree, 200));
+        assertEquals(RESERVE / 512, openSessions(1));
     }
 
     @Test
@@ -140,8 +152,7 @@ class DataLimitTest {
 
         assertTrue(fill(i -> ephemeral("/e" + i, aclOf(i + "x".repeat(500)))) > 10);
         assertEquals(before + RESERVE, used(), RESERVE / 4.0);
-        assertTrue(limit.admitsSession(tree, 100));
-        assertFalse(limit.admitsSession(tree, 200));
+        assertEquals(RESERVE / 512, openSessions(5_000));
     }
 
     @Test
@@ -166,7 +177,44 @@ class DataLimitTest {
         for (int i = 0; i < leaves && write(ephemeral("/n" + i + "/lock", Acl.OPEN_UNSAFE)); i++) {
             assertTrue(write(delete("/n" + i + "/lock")));
         }
-        assertEquals(LIMIT + 2 * RESERVE, used(), RESERVE / 2.0);
-        assertTrue(write(ephemeral("/n0/lock", Acl.OPEN_UNSAFE)), "a lock that was used before still works");
+        assertEquals(LIMIT + RESERVE / 2, used(), RESERVE / 2.0);
+    }
+
+    @Test
+    void existingEphemeralsDoNotCountAgainstTheReserveWhenTheLimitDrops() {
+        for (int i = 0; i < 2_000; i++) {
+            assertTrue(write(ephemeral("/instance" + i, Acl.OPEN_UNSAFE)));
+        }
+        limit.budgets(List.of(new Budget(LIMIT, HeapLayout.COMPACT).minus(LIMIT * 3 / 4)));
+        assertTrue(takeLocks("/lock") > 100);
+
+        limit.budgets(List.of(new Budget(LIMIT, HeapLayout.COMPACT).minus(LIMIT)));
+        assertFalse(write(ephemeral("/another-lock", Acl.OPEN_UNSAFE)), "a further drop does not renew the reserve");
+        assertTrue(write(delete("/instance1000")));
+        assertTrue(write(ephemeral("/lock", Acl.OPEN_UNSAFE)));
+    }
+
+    @Test
+    void aLeaderCountsOnlyTheGrowthThatItHasAdmitted() {
+        fill(i -> create("/n" + i, 1_000));
+        assertTrue(write(ephemeral("/first", Acl.OPEN_UNSAFE)));
+        limit.budgets(List.of());
+        assertTrue(write(create("/of-another-leader", 500_000)));
+
+        setLimit();
+        zxid += 1L << 32;
+        assertTrue(takeLocks("/lock") > 100);
+        zxid += 1L << 32;
+        assertFalse(write(ephemeral("/another-lock", Acl.OPEN_UNSAFE)), "an election does not renew the reserve");
+    }
+
+    @Test
+    void theReserveForSessionsReturnsOnceTheDataHasBeenWithinTheLimit() {
+        assertTrue(openSessions(0) > 2_000);
+        limit.budgets(List.of(new Budget(10 * LIMIT, HeapLayout.COMPACT)));
+        limit.update(tree, 10_000);
+
+        setLimit();
+        assertEquals(RESERVE / 512, openSessions(10_000));
     }
 }

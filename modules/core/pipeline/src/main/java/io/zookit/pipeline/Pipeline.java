@@ -153,13 +153,13 @@ public final class Pipeline implements AutoCloseable {
                 now -> core.authenticate.nextDeadlineMillis()));
         timers.addAll(more);
         timers.add(core.heap);
-        timers.add(
-                new PoolDemand(server.state(), core.memory, server.connections(), replication.dataBudget()::withhold));
+        timers.add(new PoolDemand(server.state(), core.memory, replication.dataBudget()::demand));
         timers.add(new MemoryShedder(
                 core.memory,
                 server.connections(),
                 server.state().watches(),
                 core.replies.unread(),
+                core.heap::usedBytes,
                 core.options.machine()::nearlyFullHeapBytes,
                 core.violations));
         return timers;

@@ -18,13 +18,17 @@ public record ServerHeap(long maxBytes, boolean compressedReferences, long regio
     /** The region size assumed for a collector that does not report one: the smallest that G1 uses. */
     private static final long UNKNOWN_REGION_BYTES = 1 << 20;
 
+    private static final long ZGC_PAGE_BYTES = 2 << 20;
+    private static final long SHENANDOAH_REGION_BYTES_MIN = 256 << 10;
+    private static final long SHENANDOAH_REGIONS = 2_048;
+
     /** Returns the heap of this JVM. If the JVM does not report its layout, assumes the one in which data takes the most memory. */
     public static ServerHeap ofThisJvm() {
         long maxBytes = MemoryBudget.ofThisJvm().heapBytes();
         try {
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             if (jvm != null) {
-                return new ServerHeap(maxBytes, isOn(jvm, "UseCompressedOops"), regionBytes(jvm));
+                return new ServerHeap(maxBytes, isOn(jvm, "UseCompressedOops"), regionBytes(jvm, maxBytes));
             }
         } catch (IllegalArgumentException notHotSpot) {
             // Fall through to the default layout.
@@ -38,12 +42,17 @@ public record ServerHeap(long maxBytes, boolean compressedReferences, long regio
         return new ServerHeap(ServerMemory.budget(config).heapBytes(), jvm.compressedReferences, jvm.regionBytes);
     }
 
-    private static long regionBytes(HotSpotDiagnosticMXBean jvm) {
+    private static long regionBytes(HotSpotDiagnosticMXBean jvm, long maxBytes) {
         if (isOn(jvm, "UseSerialGC") || isOn(jvm, "UseParallelGC")) {
             return 0;
+        } else if (isOn(jvm, "UseG1GC")) {
+            return Long.parseLong(jvm.getVMOption("G1HeapRegionSize").getValue());
+        } else if (isOn(jvm, "UseZGC")) {
+            return ZGC_PAGE_BYTES;
         }
-        return isOn(jvm, "UseG1GC")
-                ? Long.parseLong(jvm.getVMOption("G1HeapRegionSize").getValue())
+        // Shenandoah does not report the size that it has chosen.
+        return isOn(jvm, "UseShenandoahGC")
+                ? Math.max(SHENANDOAH_REGION_BYTES_MIN, Long.highestOneBit(maxBytes / SHENANDOAH_REGIONS))
                 : UNKNOWN_REGION_BYTES;
     }
 

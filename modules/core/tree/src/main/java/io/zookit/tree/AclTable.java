@@ -70,7 +70,7 @@ final class AclTable {
 
     /** An ACL with the number of znodes that use it. */
     static final class SharedAcl {
-        private static final long ENTRY_BYTES = 140;
+        private static final long ENTRY_BYTES = 92;
 
         final List<Acl> list;
 
@@ -86,9 +86,7 @@ final class AclTable {
             this.list = list;
             long sum = 0;
             for (Acl entry : list) {
-                sum += ENTRY_BYTES
-                        + entry.id().scheme().length()
-                        + entry.id().id().length();
+                sum += ENTRY_BYTES + entry.id().id().length();
             }
             bytes = (int) Math.min(Integer.MAX_VALUE / 2, sum);
         }

@@ -1,6 +1,7 @@
 package io.zookit.tree;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Id;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -16,23 +17,20 @@ final class HeapUsage {
     private static final int ALIGNMENT_BYTES = 8;
     private static final char LATIN_1_MAX = 0xff;
 
-    /** G1 chooses a region size from 1 MiB to 32 MiB. */
-    private static final int REGION_BITS_MIN = 20;
+    /** Regions have sizes from 256 KiB to 32 MiB. */
+    private static final int REGION_BITS_MIN = 18;
 
-    private static final int REGION_SIZES = 6;
+    private static final int REGION_SIZES = 8;
 
     /**
-     * The array size from which unused region space is tracked. Smaller arrays leave less than 2% of a region unused.
+     * The array size from which unused region space is tracked. Smaller arrays leave at most a sixteenth of the smallest region unused.
      */
     private static final int LARGE_ARRAY_BYTES = 16 << 10;
 
     private static final int HUGE_ARRAY_BYTES = 1 << 20;
 
-    /**
-     * The number of copies counted for each distinct ACL. The tree holds one copy. Each operation that sends, receives
-     * or verifies a snapshot holds another copy, and two such operations can run at a time.
-     */
-    private static final int ACL_COPIES = 3;
+    /** Each distinct ACL counts twice: the tree holds one copy, and decoding a snapshot to verify or transfer it creates another. */
+    private static final int ACL_COPIES = 2;
 
     /** The objects of fixed size, with their bytes for four-byte and for eight-byte references. */
     enum Part {
@@ -51,8 +49,9 @@ final class HeapUsage {
         SESSION_INDEX(232, 368),
 
         ACL(108, 132),
-        /** An ACL entry with its id and two strings, without the text of the id. */
-        ACL_ENTRY(124, 152);
+        ACL_ENTRY(28, 32),
+        /** The id of an ACL entry with its string, without the text. */
+        ACL_ID(48, 64);
 
         private final int compressedBytes;
         private final int wideExtraBytes;
@@ -180,15 +179,17 @@ final class HeapUsage {
         compressedBytes += (long) listBytes * ACL_COPIES * count;
     }
 
-    /** Adds one distinct ACL. */
+    /** Adds one distinct ACL. The schemes and the id {@code world:anyone} are shared. */
     void addAcl(List<Acl> acl, int count) {
         int copies = ACL_COPIES * count;
         add(Part.ACL, copies);
         add(Part.ACL_ENTRY, (long) acl.size() * copies);
         for (Acl entry : acl) {
-            String id = entry.id().id();
-            compressedBytes += (long) entry.id().scheme().length() * copies;
-            addArray(isLatin1(id) ? id.length() : 2L * id.length(), copies);
+            if (!entry.id().equals(Id.ANYONE)) {
+                String id = entry.id().id();
+                add(Part.ACL_ID, copies);
+                addArray(isLatin1(id) ? id.length() : 2L * id.length(), copies);
+            }
         }
     }
 }

@@ -256,36 +256,27 @@ public final class PendingTree {
     }
 
     /**
-     * Estimates how much of {@link #tentativeHeapBytes} is used by ephemeral and container znodes. The estimate attributes
-     * all predicted growth to those znodes, so it is accurate only if no other znode is growing.
-     */
-    public long tentativeTransientHeapBytes(HeapLayout layout) {
-        return tree.znodes().transientUsage.bytes(layout) + usage.heapBytes(layout);
-    }
-
-    /**
      * The predicted change in heap that one transaction causes. Both values may be negative.
      *
      * @param persistentBytes the part that is not due to ephemeral or container znodes
-     * @param newParents the number of packed leaves that get their first child
      */
-    public record Growth(long totalBytes, long persistentBytes, int newParents) {}
+    public record Growth(long totalBytes, long persistentBytes) {}
 
     /** Returns the growth due to the tentative transaction, which must exist. */
     public Growth tentativeGrowth(HeapLayout layout) {
         Check.state(tentative != null, "no transaction was added tentatively");
         long total = 0;
         long persistent = 0;
-        int newParents = 0;
+
         ProposedChange change = changes.newest();
         for (int left = appliedChanges + changes.size() - tentativeMark; left > 0 && change != null; left--) {
             long bytes = change.growth == null ? 0 : change.growth.bytes(layout);
             total += bytes;
             persistent += change.isPersistentGrowth ? bytes : 0;
-            newParents += change.isNewParent ? 1 : 0;
+
             change = change.previous;
         }
-        return new Growth(total, persistent, newParents);
+        return new Growth(total, persistent);
     }
 
     /**
@@ -431,7 +422,7 @@ public final class PendingTree {
         HeapUsage added = HeapGrowth.of(path, before, now, tree.znodes().acls);
         if (added != null) {
             change.growth = added;
-            change.isNewParent = before != null && now.childCount() > 0 && ChangedZnode.isPacked(before);
+
             change.isPersistentGrowth =
                     !ZnodeStore.isTransient(now) && (before == null || before.childCount() == now.childCount());
         }

@@ -34,9 +34,6 @@ final class ProposedChange {
      */
     boolean isPersistentGrowth;
 
-    /** Whether a packed leaf gets its first child. It then stays larger, even after that child is deleted. */
-    boolean isNewParent;
-
     private final boolean creates;
 
     ProposedChange(

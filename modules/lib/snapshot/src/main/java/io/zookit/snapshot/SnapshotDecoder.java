@@ -1,7 +1,6 @@
 package io.zookit.snapshot;
 
 import io.zookit.model.Acl;
-import io.zookit.model.Id;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.ZnodePath;
 import io.zookit.spi.storage.SnapshotSink;
@@ -132,7 +131,7 @@ public final class SnapshotDecoder {
                 aclBytes += bytes;
                 return List.copyOf(acl);
             }
-            acl.add(new Acl(in.readInt(), new Id(in.readText(), in.readText())));
+            acl.add(Acl.of(in.readInt(), in.readText(), in.readText()));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.zookit.wire;
 
 import io.zookit.model.Acl;
-import io.zookit.model.Id;
 import io.zookit.model.Stat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -221,7 +220,7 @@ public final class JuteReader {
             int permissions = readInt();
             String scheme = readString();
             String id = readString();
-            acls.add(new Acl(permissions, new Id(scheme == null ? "" : scheme, id == null ? "" : id)));
+            acls.add(Acl.of(permissions, scheme == null ? "" : scheme, id == null ? "" : id));
         }
         return acls;
     }

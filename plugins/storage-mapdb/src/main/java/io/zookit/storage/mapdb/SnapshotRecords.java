@@ -1,7 +1,6 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.model.Acl;
-import io.zookit.model.Id;
 import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
@@ -102,7 +101,7 @@ final class SnapshotRecords {
             }
             List<Acl> list = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                list.add(new Acl(bytes.getInt(), new Id(text(bytes), text(bytes))));
+                list.add(Acl.of(bytes.getInt(), text(bytes), text(bytes)));
             }
             // Most znodes have the open ACL, and the tree recognizes the shared instance by identity.
             return list.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(list);

@@ -64,7 +64,7 @@ record NettySettings(
                     "partialRequestBytes",
                     "0",
                     "The total size of partially received requests above which only a few are read at a"
-                            + " time; 0 means a quarter of the heap."),
+                            + " time; 0 means half of the direct memory, at most half of the heap."),
             Setting.standard("closeTimeoutMillis", "nio.shutdownTimeout"),
             Setting.standard("portUnification", "client.portUnification"),
             Setting.standard("certReload", "client.certReload"),
@@ -100,7 +100,7 @@ record NettySettings(
                 settings.flag("tcpKeepAlive"),
                 high,
                 low,
-                partial == 0 ? memory.inputBufferBytes() : partial,
+                partial == 0 ? 2 * memory.inputBufferBytes() : partial,
                 settings.number("closeTimeoutMillis", 0, 3_600_000),
                 settings.flag("portUnification"),
                 settings.flag("certReload"),

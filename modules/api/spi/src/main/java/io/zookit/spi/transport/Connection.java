@@ -63,8 +63,7 @@ public interface Connection {
     }
 
     /**
-     * Returns the heap that this connection takes in addition to an idle plaintext connection, for example for a TLS session. The server
-     * charges it when the first bytes are delivered. The default implementation returns 0.
+     * Returns the heap that this connection takes in addition to an idle plaintext connection, for example for a TLS session. The server charges it when the connection is opened, and again when the first bytes are delivered. The default implementation returns 0.
      */
     default int extraHeapBytes() {
         return 0;

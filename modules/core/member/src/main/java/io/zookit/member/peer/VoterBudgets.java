@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Ensures that the data fits into the heap of every voter. Each server publishes its own memory limit for data, and
  * enforces the limits of all voters. The limit of a disconnected voter still applies, because that voter must be able
- * to load the data when it rejoins, unless {@code limits.ignoreDisconnectedVoters} is set. A default limit is lowered by
+ * to load the data when it rejoins, unless {@code limits.ignoreDisconnectedVoters} is set. A limit is lowered by
  * the {@code PoolDemand} of its voter, while that voter is connected.
  *
  * <p>The exception is an <em>undersized</em> voter, whose limit the persistent znodes already exceeded when this server
@@ -56,9 +56,12 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     private final MemberAttributes attributes;
     private final DataLimit limit;
     private final Supplier<@Nullable String> membership;
+    private final StoredVoterLimits stored;
     private HeapSettings heap = HeapSettings.NONE;
-    private long withheldBytes;
-    private SortedMap<Long, Budget> voters = new TreeMap<>();
+    private long demandBytes;
+    private SortedMap<Long, Budget> voters;
+
+    private boolean isStored = true;
 
     /** The voters whose limit the data has exceeded ever since the limit was reported. */
     private final SortedSet<Long> undersized = new TreeSet<>();
@@ -76,12 +79,16 @@ public final class VoterBudgets implements DataBudget, TimedTask {
             long serverId,
             MemberAttributes attributes,
             DataLimit limit,
-            Supplier<@Nullable String> membership) {
+            Supplier<@Nullable String> membership,
+            StoredVoterLimits stored) {
+        this.stored = stored;
         this.membership = membership;
         this.server = server;
         this.serverId = serverId;
         this.attributes = attributes;
         this.limit = limit;
+        voters = stored.limits();
+        unchecked.addAll(voters.keySet());
         attributes.onReports(this::reported);
     }
 
@@ -98,14 +105,15 @@ public final class VoterBudgets implements DataBudget, TimedTask {
             attributes.put(REGION, Long.toString(heap.regionBytes()));
             attributes.put(RESERVE, Long.toString(own.reserveBytes()));
         }
-        withhold(withheldBytes);
+        demand(demandBytes);
     }
 
     @Override
-    public void withhold(long bytes) {
-        withheldBytes = bytes;
-        if (heap.isDataPooled() && bytes != 0) {
-            attributes.put(WITHHELD, Long.toString(bytes));
+    public void demand(long bytes) {
+        demandBytes = bytes;
+        long withheld = heap.withheldBytes(bytes);
+        if (withheld != 0) {
+            attributes.put(WITHHELD, Long.toString(withheld));
         } else {
             attributes.remove(WITHHELD);
         }
@@ -130,7 +138,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
 
     private void reported(List<MemberReport> reports) {
         SortedMap<Long, Budget> before = voters;
-        voters = budgets(reports);
+        voters = budgets(reports, before);
         undersized.removeIf(id -> !Objects.equals(before.get(id), voters.get(id)));
         unchecked.retainAll(voters.keySet());
         voters.forEach((id, budget) -> {
@@ -140,10 +148,15 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         });
         check();
         enforce();
+        isStored = false;
     }
 
     @Override
     public void run(long nowMillis) {
+        if (!isStored && server.role().serves()) {
+            isStored = true;
+            stored.save(voters);
+        }
         if (!(unchecked.isEmpty() && undersized.isEmpty()) && check()) {
             enforce();
         }
@@ -179,7 +192,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     private void enforce() {
         List<Budget> all = new ArrayList<>();
         if (!isIgnored(serverId)) {
-            all.addAll(heap.dataBudget(withheldBytes));
+            all.addAll(heap.dataBudget(demandBytes));
         }
         for (MemberReport voter : enforcedVoters(heap)) {
             String withheld = voter.attributes().getOrDefault(WITHHELD, "");
@@ -215,11 +228,14 @@ public final class VoterBudgets implements DataBudget, TimedTask {
                 .isPresent();
     }
 
-    private static SortedMap<Long, Budget> budgets(List<MemberReport> reports) {
+    private static SortedMap<Long, Budget> budgets(List<MemberReport> reports, Map<Long, Budget> known) {
         SortedMap<Long, Budget> all = new TreeMap<>();
         for (MemberReport member : reports) {
             Map<String, String> values = member.attributes();
-            if (member.voter() && !values.getOrDefault(LIMIT, NO_LIMIT).equals(NO_LIMIT)) {
+            if (member.voter() && !member.connected() && values.isEmpty() && known.containsKey(member.id())) {
+                // The leader has not heard from this voter since it started.
+                all.put(member.id(), known.get(member.id()));
+            } else if (member.voter() && !values.getOrDefault(LIMIT, NO_LIMIT).equals(NO_LIMIT)) {
                 try {
                     HeapLayout layout = new HeapLayout(
                             Boolean.parseBoolean(values.get(COMPRESSED)),

@@ -14,6 +14,7 @@ import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.tree.HeapLayout;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,17 @@ class VoterBudgetsTest {
     private final MemberFixture fixture = new MemberFixture();
     private final MemberAttributes attributes = new MemberAttributes(published -> {});
     private final DataLimit limit = new DataLimit((exceeded, message) -> {});
-    private final VoterBudgets budgets = new VoterBudgets(fixture.server, 1, attributes, limit, () -> MEMBERS);
+    private final VoterBudgets budgets =
+            new VoterBudgets(fixture.server, 1, attributes, limit, () -> MEMBERS, stored());
 
     @BeforeEach
     void follow() {
         budgets.own(heap(LARGE));
         fixture.role.become(Role.FOLLOWING, 1);
+    }
+
+    private StoredVoterLimits stored() {
+        return new StoredVoterLimits(fixture.core.parts.storage().values(), Runnable::run);
     }
 
     private static HeapSettings heap(long dataBytes) {
@@ -46,7 +52,7 @@ class VoterBudgetsTest {
     private Map<String, String> attributesOf(long dataBytes) {
         List<Map<String, String>> sent = new ArrayList<>();
         MemberAttributes other = new MemberAttributes(sent::add);
-        new VoterBudgets(fixture.server, 2, other, new DataLimit((exceeded, message) -> {}), () -> null)
+        new VoterBudgets(fixture.server, 2, other, new DataLimit((exceeded, message) -> {}), () -> null, stored())
                 .own(heap(dataBytes));
         other.reported(List.of());
         return sent.isEmpty() ? Map.of() : sent.get(0);
@@ -144,22 +150,51 @@ class VoterBudgetsTest {
     }
 
     @Test
-    void clientsLowerOnlyADefaultLimit() {
-        budgets.withhold(1_000);
+    void clientsLowerAnExplicitLimitOnlyIfThePoolHasNoRoomForBoth() {
+        budgets.demand(1_000);
         assertEquals(LARGE, enforced());
         budgets.own(heap(-1));
+        assertEquals(heap(-1).dataBytes() - 1_000, enforced());
+
+        budgets.own(heap(heap(-1).dataBytes() - 400));
         assertEquals(heap(-1).dataBytes() - 1_000, enforced());
     }
 
     @Test
     void theClientsOfAVoterCountOnlyWhileItIsConnected() {
         budgets.own(heap(-1));
-        budgets.withhold(1_000);
+        budgets.demand(1_000);
         Map<String, String> crowded = attributes.own();
-        budgets.withhold(0);
+        budgets.demand(0);
         attributes.reported(List.of(new MemberReport(2, true, true, crowded)));
         assertEquals(heap(-1).dataBytes() - 1_000, enforced());
         attributes.reported(List.of(new MemberReport(2, true, false, crowded)));
         assertEquals(heap(-1).dataBytes(), enforced());
+    }
+
+    @Test
+    void theLimitOfAVoterThatIsDownSurvivesARestartUntilThatVoterReturns() {
+        report(true, SMALL);
+        budgets.run(0);
+
+        MemberAttributes restarted = new MemberAttributes(published -> {});
+        new VoterBudgets(fixture.server, 1, restarted, limit, () -> MEMBERS, stored()).own(heap(LARGE));
+        restarted.reported(List.of(new MemberReport(3, true, false, Map.of())));
+        assertEquals(SMALL, enforced());
+
+        restarted.reported(List.of(new MemberReport(3, true, true, Map.of())));
+        restarted.reported(List.of(new MemberReport(3, true, false, Map.of())));
+        assertEquals(LARGE, enforced(), "it runs Apache ZooKeeper now");
+    }
+
+    @Test
+    void aMalformedStoredLimitIsIgnored() {
+        fixture.core
+                .parts
+                .storage()
+                .values()
+                .put("voterLimits", "2 many\n3 500 5 0 true\n".getBytes(StandardCharsets.UTF_8));
+
+        assertEquals(Set.of(3L), stored().limits().keySet());
     }
 }

@@ -5,6 +5,12 @@ public final class ConnectionActivity {
     /** When the latest request, or the connect request, was processed, on the monotonic clock. */
     public long lastNanos;
 
+    /** When the connection last restarted the timeout of its session, on the monotonic clock. */
+    public long touchedMillis;
+
+    /** The memory of the completed requests, as of the last check of the paused connection. */
+    public long completedBytes;
+
     /** Whether a request was received in the current cycle. */
     public boolean inThisCycle;
 

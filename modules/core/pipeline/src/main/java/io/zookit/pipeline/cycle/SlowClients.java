@@ -3,6 +3,7 @@ package io.zookit.pipeline.cycle;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ConnectionActivity;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.session.SessionTracker;
@@ -13,9 +14,9 @@ import io.zookit.session.Session;
 import java.util.Comparator;
 
 /**
- * Looks after the connections that are under backpressure. It continues the work of a client that has read its output,
- * keeps the session of a paused client alive, and closes a connection only if pausing it has not helped: its client
- * has stopped reading, or holds the memory that others have long been waiting for.
+ * Looks after the connections that are under backpressure. It continues the work of a client that has read its output, and
+ * closes a connection only if pausing it has not helped: its client has stopped reading, holds the memory that others have
+ * long been waiting for, or would lose its session by waiting longer.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -67,13 +68,30 @@ public final class SlowClients implements TimedTask {
             shedMillis = NEVER;
         } else if (nowMillis >= nextCheckMillis) {
             nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
-            // The pings of a paused client are not read. On a learner, the leader would otherwise expire its session.
-            paused.forEachWaitingForMemory(sessions::markActive);
+            paused.forEachWaitingForMemory(connection -> checkPaused(connection, nowMillis));
             checkReaders(nowMillis);
             checkStarvation(nowMillis);
-            for (ClientConnection stalled : paused.stalledInFrame(STARVATION_MILLIS / CHECK_INTERVAL_MILLIS)) {
-                close(stalled, "the client has stalled in a partial request, and others wait for its memory");
+            for (ClientConnection sender : paused.checkSlowSenders()) {
+                close(sender, "the client sends a large request slowly, and others wait for its memory");
             }
+        }
+    }
+
+    /**
+     * The pings of a paused client are not read. Instead, its requests count as activity once more when they complete, which is
+     * when ZooKeeper would read further ones. Without that, only a reconnect can show that the client is alive.
+     */
+    private void checkPaused(ClientConnection connection, long nowMillis) {
+        Session<ClientConnection> session = connection.session();
+        ConnectionActivity activity = connection.activity();
+        if (session == null || connection.isClosed()) {
+            return;
+        }
+        if (activity.completedBytes != connection.memory().releasedBytes()) {
+            activity.completedBytes = connection.memory().releasedBytes();
+            sessions.markActive(connection);
+        } else if (nowMillis - activity.touchedMillis >= session.timeoutMillis() / 3 * 2) {
+            close(connection, "its next request has waited for memory for two thirds of the session timeout");
         }
     }
 

@@ -30,11 +30,6 @@ public final class ConnectionMemory {
         return releasedBytes.get();
     }
 
-    /** Returns the memory of the connection itself. */
-    public int connectionBytes() {
-        return MemoryAccount.CONNECTION_BYTES + transportBytes;
-    }
-
     /** Returns the sum of the charges for input, requests and identities. */
     public long totalBytes() {
         return requestBytes() + identityBytes + inputBytes;

@@ -30,8 +30,7 @@ public record HeapSettings(
         return new HeapLayout(compressedReferences, regionBytes);
     }
 
-    /** Returns whether the data limit is the default one, which shrinks as clients use the pool. */
-    public boolean isDataPooled() {
+    private boolean isDataPooled() {
         return configuredDataBytes < 0;
     }
 
@@ -40,14 +39,19 @@ public record HeapSettings(
         return isDataPooled() ? budget.dataBytes() : configuredDataBytes;
     }
 
-    /** Returns the data limit as a list that is empty if there is none. Only the default limit is lowered by {@code withheldBytes}. */
-    public List<DataLimit.Budget> dataBudget(long withheldBytes) {
+    /** Returns how much a demand for the pool lowers the data limit. The part of the pool above an explicit limit serves it first. */
+    public long withheldBytes(long demandBytes) {
+        return Math.max(0, demandBytes - Math.max(0, budget.dataBytes() - dataBytes()));
+    }
+
+    /** Returns the data limit under a demand for the pool, as a list that is empty if there is no limit. */
+    public List<DataLimit.Budget> dataBudget(long demandBytes) {
         if (dataBytes() == 0) {
             return List.of();
         }
-        return List.of(
-                isDataPooled()
-                        ? new DataLimit.Budget(dataBytes(), layout(), budget.dataReserveBytes()).minus(withheldBytes)
-                        : new DataLimit.Budget(dataBytes(), layout()));
+        DataLimit.Budget whole = isDataPooled()
+                ? new DataLimit.Budget(dataBytes(), layout(), budget.dataReserveBytes())
+                : new DataLimit.Budget(dataBytes(), layout());
+        return List.of(whole.minus(withheldBytes(demandBytes)));
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.pipeline.memory;
 
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.operation.WatchLimits;
 import io.zookit.spi.MemoryBudget;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Accounts for the heap of a server, and derives all limits on client memory from what is still free.
  *
  * <p>The data, the watches and the connections with their identities are <em>resident</em>: they stay until a client
- * removes them. They share the pool of the {@link MemoryBudget}. The rest of the pool and the request reserve are
+ * removes them. They share the pool of the {@link MemoryBudget} in order of arrival: what does not fit is refused, and nothing is displaced. The rest of the pool and the request reserve are
  * <em>free</em>, and are shared by three kinds of buffers: requests,
  * proposals and output. Each kind has its own limit, because a request can be released only if there is memory for its
  * proposal and its response. Plugins charge what they hold on behalf of clients, which reduces the free memory.
@@ -74,6 +75,10 @@ public final class MemoryAccount {
     private long outputBytes;
     private long dataBytes;
     private long watchBytes;
+
+    /** The part of the pool that belongs to clients: what the data leaves, and what they held before the data grew. */
+    private long clientPoolBytes;
+
     private long largeWriteBytes;
 
     private volatile long backlogBytes;
@@ -109,7 +114,7 @@ public final class MemoryAccount {
         MemoryBudget budget = now.budget();
         long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
         long input = inputBytes.get();
-        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - lastingClientBytes() - input;
+        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes() - input;
         long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
         backlogBytesMax =
                 (available - budget.requestReserveBytes() - usedBytes - WRITE_MEMORY_FACTOR * largeWriteBytes) / 8 * 7;
@@ -119,23 +124,24 @@ public final class MemoryAccount {
         // frame.
         bytesForOneRequest = freeBytes + input + budget.replicationBytes();
         pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
+        clientPoolBytes = Math.max(budget.poolBytes() - dataBytes, Math.min(clientPoolBytes, clientDemandBytes()));
         connectionBytesMax = Math.max(budget.clientReserveBytes(), clientBytesMax() - watchBytes - identityBytes);
         requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
         outputBytesMax = now.scalesOutput() ? Math.min(now.outputBytes(), freeBytes / 3) : now.outputBytes();
     }
 
     private long clientBytesMax() {
-        MemoryBudget budget = limits.budget();
-        return Math.max(0, budget.poolBytes() - dataBytes) + budget.clientReserveBytes();
+        return clientPoolBytes + budget().clientReserveBytes();
     }
 
     public MemoryBudget budget() {
         return limits.budget();
     }
 
-    /** Returns the memory that the data and the connections leave for all watches. */
+    /** Returns the memory that the data and the connections leave for all watches. Some is kept for new connections. */
     public long watchBytesMax() {
-        return Math.max(budget().clientReserveBytes() / 2, clientBytesMax() - connectionBytes.get() - identityBytes);
+        long reserve = budget().clientReserveBytes();
+        return Math.max(reserve / 2, clientBytesMax() - reserve / 8 - connectionBytes.get() - identityBytes);
     }
 
     /** Returns the memory that is not resident. Thread-safe. */
@@ -143,23 +149,25 @@ public final class MemoryAccount {
         return freeBytes;
     }
 
-    /** Returns the memory of the watches and the connections. */
+    /** Returns the memory of the watches, the connections and their identities. */
     public long residentClientBytes() {
-        return lastingClientBytes() + inputBytes.get();
-    }
-
-    private long lastingClientBytes() {
         return watchBytes + connectionBytes.get() + identityBytes;
     }
 
-    /** Returns by how much the watches and connections exceed what the data leaves; 0 or less if they fit. */
-    public long residentExcessBytes() {
-        return lastingClientBytes() - clientBytesMax();
+    /** Returns the part of the pool that the data must leave to the clients. With less, they could not renew their watches. */
+    public long clientDemandBytes() {
+        return residentClientBytes() + watchBytes / (WatchLimits.POOL_RESERVE_DIVISOR - 1);
     }
 
     /** Returns all memory that is charged to clients. */
     public long clientBytes() {
-        return residentClientBytes() + requestBytes() + forwardedBytes + proposalBytes + outputBytes + backlogBytes;
+        return residentClientBytes()
+                + inputBytes.get()
+                + requestBytes()
+                + forwardedBytes
+                + proposalBytes
+                + outputBytes
+                + backlogBytes;
     }
 
     /** Returns the charges that exist only while requests are in progress. They are 0 on an idle server. */
@@ -216,11 +224,12 @@ public final class MemoryAccount {
         connectionBytes.addAndGet(-CONNECTION_BYTES);
     }
 
-    /** Sets the heap that a connection's transport needs in addition, as for TLS. Returns whether all connections still fit. */
+    /** Sets the heap that a connection's transport needs in addition, as for TLS. Returns false if an increase does not fit. */
     public boolean chargeTransport(ConnectionMemory owner, int bytes) {
-        long total = connectionBytes.addAndGet((long) bytes - owner.transportBytes);
+        long more = (long) bytes - owner.transportBytes;
         owner.transportBytes = bytes;
-        return bytes == 0 || total <= connectionBytesMax;
+        long total = connectionBytes.addAndGet(more);
+        return more <= 0 || total <= connectionBytesMax;
     }
 
     /** Charges the current size of a connection's identities. Returns false, without a change, if they do not fit. */
@@ -279,6 +288,11 @@ public final class MemoryAccount {
     /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */
     public long arrivingBytesMax() {
         return Math.min(budget().inputBufferBytes() / 3, freeBytes / 4);
+    }
+
+    /** Returns the memory for the received parts of the frames that arrive slowly, in direct memory or on the heap. */
+    public long slowFrameBytesMax(boolean isDirect) {
+        return isDirect ? budget().inputBufferBytes() : freeBytes / 8;
     }
 
     /**

@@ -169,6 +169,7 @@ public final class SessionTracker implements TimedTask {
         for (int i = 0; i < activeConnections.size(); i++) {
             ClientConnection connection = activeConnections.get(i);
             connection.activity().inThisCycle = false;
+            connection.activity().touchedMillis = NANOSECONDS.toMillis(nowNanos);
             touch(connection, nowNanos);
         }
         activeConnections.clear();

@@ -137,4 +137,16 @@ class MemoryAccountTest {
         assertTrue(memory.chargeTransport(secure, 0));
         assertTrue(memory.openConnection(1));
     }
+
+    @Test
+    void clientsKeepTheirMemoryAndTheirReserveWhenTheDataGrowsBeyondThePool() {
+        long watchBytes = 100 * MEGABYTE;
+        memory.update(0, watchBytes);
+        memory.update(memory.budget().poolBytes(), watchBytes);
+
+        assertTrue(memory.watchBytesMax() / 16 * 15 > watchBytes + MEGABYTE);
+        memory.update(memory.budget().poolBytes(), memory.watchBytesMax());
+        assertTrue(memory.watchBytesMax() < watchBytes + 16 * MEGABYTE, "the reserve is granted only once");
+        assertTrue(memory.openConnection(Long.MAX_VALUE));
+    }
 }

@@ -7,6 +7,6 @@ public interface DataBudget {
     /** Replaces this server's own limit. */
     void own(HeapSettings heap);
 
-    /** Sets the amount by which this server's limit is lowered, if it is the default one. */
-    void withhold(long bytes);
+    /** Sets the part of the pool that the data must leave on this server. */
+    void demand(long bytes);
 }

@@ -78,6 +78,8 @@ public final class HeapMonitor implements TimedTask {
         memory.update(used + state.history().bytes(), state.watches().bytes() * watchPercent() / 100);
         snapshotBytesMax.accept(memory.snapshotBytesMax());
         state.childLists().availableBytes(memory.cacheBytesMax());
+        limit.update(
+                state.tree(), state.sessions().size() + state.localSessions().size());
         long headroom = headroomBytes();
         if (headroom != Long.MAX_VALUE) {
             warn(used, Math.max(0, used + headroom), nowMillis);
@@ -98,8 +100,8 @@ public final class HeapMonitor implements TimedTask {
         if (used >= limitBytes * WARNING_SHARE && nowMillis >= nextWarningMillis) {
             nextWarningMillis = nowMillis + WARNING_INTERVAL_MILLIS;
             LOG.warn(
-                    "Data limit {}: znodes and sessions take {} bytes of heap, and the limit is {} (limits.dataBytes, the smallest among the"
-                            + " voters). Writes that add data fail above the limit. Delete znodes, or increase the heap of every voter",
+                    "Data limit {}: znodes and sessions take {} bytes of heap, and the limit is {} (limits.dataBytes, less the"
+                            + " memory of watches and connections, on the voter with the least room). Writes that add data fail above the limit. Delete znodes, or increase the heap of every voter",
                     used > limitBytes ? "reached" : "nearly reached",
                     used,
                     limitBytes);

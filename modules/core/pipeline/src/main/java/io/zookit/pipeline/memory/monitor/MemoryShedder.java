@@ -7,6 +7,7 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.thread.TimedTask;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.watch.WatchTable;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the largest connections when pausing cannot free memory: when the data has grown into the space that watches
- * and identities occupy, and, as a last defense, when the live heap is nearly full although the account is not.
+ * The last defense: closes the largest connections when the heap is about to overflow. The data limit normally prevents that.
+ * It cannot on an observer, under an Apache ZooKeeper leader, if it is disabled, or if the account is wrong.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -29,7 +30,7 @@ public final class MemoryShedder implements TimedTask {
     private static final int ERROR_INTERVAL_MILLIS = 10_000;
 
     /** Closing a smaller connection would not free enough to be worth its client's reconnect. */
-    static final int LARGE_CONNECTION_BYTES = 64 << 10;
+    private static final int LARGE_CONNECTION_BYTES = 64 << 10;
 
     /** The last defense tries to free the live heap divided by this number. */
     private static final int LAST_DEFENSE_DIVISOR = 8;
@@ -38,6 +39,7 @@ public final class MemoryShedder implements TimedTask {
     private final Collection<ClientConnection> connections;
     private final WatchTable<Caller> watches;
     private final OutboundBufferTracker unread;
+    private final LongSupplier dataBytes;
     private final LongSupplier nearlyFullHeapBytes;
     private final LimitListener limits;
     private long nextCheckMillis = Long.MIN_VALUE;
@@ -55,12 +57,14 @@ public final class MemoryShedder implements TimedTask {
             Collection<ClientConnection> connections,
             WatchTable<Caller> watches,
             OutboundBufferTracker unread,
+            LongSupplier dataBytes,
             LongSupplier nearlyFullHeapBytes,
             LimitListener limits) {
         this.memory = memory;
         this.connections = connections;
         this.watches = watches;
         this.unread = unread;
+        this.dataBytes = dataBytes;
         this.nearlyFullHeapBytes = nearlyFullHeapBytes;
         this.limits = limits;
     }
@@ -80,19 +84,23 @@ public final class MemoryShedder implements TimedTask {
                     liveBytes,
                     memory.accountedBytes());
         }
-        long wanted = Math.max(liveBytes / LAST_DEFENSE_DIVISOR, memory.residentExcessBytes());
+        long wanted = Math.max(liveBytes / LAST_DEFENSE_DIVISOR, excessBytes());
         if (wanted > 0) {
             shed(wanted);
         }
     }
 
+    /** Returns by how much the clients, beside the data, reach into the heap that the garbage collector needs. */
+    private long excessBytes() {
+        MemoryBudget budget = memory.budget();
+        long left = budget.heapBytes() - budget.collectorBytes() - dataBytes.getAsLong();
+        return memory.residentClientBytes() - Math.max(left, budget.clientReserveBytes());
+    }
+
     private void shed(long wantedBytes) {
-        // Small connections normally lower the data limit instead, but an observer or an explicit limit prevents that.
-        boolean isCritical = memory.residentExcessBytes() > memory.budget().clientReserveBytes();
-        long bytesMin = isCritical ? MemoryAccount.CONNECTION_BYTES : LARGE_CONNECTION_BYTES;
         List<Candidate> largestFirst = connections.stream()
                 .map(each -> new Candidate(each, bytes(each)))
-                .filter(each -> each.bytes() >= bytesMin)
+                .filter(each -> each.bytes() >= LARGE_CONNECTION_BYTES)
                 .sorted(Comparator.comparingLong(Candidate::bytes).reversed())
                 .toList();
         long left = wantedBytes;

@@ -7,7 +7,7 @@ import io.zookit.pipeline.memory.HeapSettings;
 public final class OwnDataBudget implements DataBudget {
     private final DataLimit limit;
     private HeapSettings heap = HeapSettings.NONE;
-    private long withheldBytes;
+    private long demandBytes;
 
     public OwnDataBudget(DataLimit limit) {
         this.limit = limit;
@@ -16,12 +16,12 @@ public final class OwnDataBudget implements DataBudget {
     @Override
     public void own(HeapSettings settings) {
         heap = settings;
-        withhold(withheldBytes);
+        demand(demandBytes);
     }
 
     @Override
-    public void withhold(long bytes) {
-        withheldBytes = bytes;
+    public void demand(long bytes) {
+        demandBytes = bytes;
         limit.budgets(heap.dataBudget(bytes));
     }
 }

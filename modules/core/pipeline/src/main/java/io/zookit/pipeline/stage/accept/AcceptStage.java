@@ -143,6 +143,8 @@ public final class AcceptStage implements ConnectionHandler {
                 clock.monotonicMillis());
         Receiver receiver = new Receiver(client, placed, address);
         client.input().admission(receiver);
+        // The transport may need more for a TLS handshake than for the established connection.
+        receiver.chargeTransport();
         connections.add(client);
         accepted.add(client);
         // Schedule a cycle so that the state thread starts enforcing the handshake timeout. A client that sends nothing
@@ -204,14 +206,22 @@ public final class AcceptStage implements ConnectionHandler {
             this.address = address;
         }
 
+        /** Charges the transport's current state. Closes the connection, and returns false, if it does not fit. */
+        boolean chargeTransport() {
+            if (memory.chargeTransport(client.memory(), placed.extraHeapBytes())) {
+                return true;
+            }
+            client.input().phase(Phase.ENDED);
+            client.closeDeliberately(
+                    refuse(Limit.CONNECTION_RESOURCES, "the heap has no room for another TLS connection"));
+            return false;
+        }
+
         @Override
         public boolean received(ByteBuffer bytes) {
             if (!hasReceived) {
                 hasReceived = true;
-                if (!memory.chargeTransport(client.memory(), placed.extraHeapBytes())) {
-                    client.input().phase(Phase.ENDED);
-                    client.closeDeliberately(
-                            refuse(Limit.CONNECTION_RESOURCES, "the heap has no room for another TLS connection"));
+                if (!chargeTransport()) {
                     return false;
                 }
                 PeerFacts peer = placed.peer();

@@ -226,7 +226,7 @@ public final class AuthenticateStage implements AutoCloseable {
             AuthStep step = exchange.step(packet.credentials());
             if (step instanceof AuthStep.Identities proved) {
                 List<Id> ids = List.copyOf(proved.ids()).stream()
-                        .map(id -> new Id(packet.scheme(), id))
+                        .map(id -> new Id(packet.scheme().intern(), id))
                         .toList();
                 BooleanSupplier again = exchange.reauthenticateWhen();
                 return new AuthVerdict(

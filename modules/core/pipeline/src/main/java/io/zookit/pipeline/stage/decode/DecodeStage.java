@@ -153,7 +153,7 @@ public final class DecodeStage {
                 return false;
             }
             if (needsReservation) {
-                paused.frames(length).release(connection);
+                paused.frames().release(connection);
                 paused.largeWrites().decoded(connection);
             }
             bytes.position(end);
@@ -191,8 +191,8 @@ public final class DecodeStage {
     /** Returns whether the rest of a frame may be read now. Otherwise pauses or closes its connection. */
     private boolean reserve(ClientConnection connection, int length, ByteBuffer bytes) {
         int receivedBytes = bytes.remaining() - LENGTH_BYTES;
-        FrameReservations frames = paused.frames(length);
-        if (!frames.isReserved(connection)) {
+        ArrivingFrames frames = paused.frames();
+        if (!frames.contains(connection)) {
             long bytesMax = length > frameBytesMax ? largeReadBytesMax() : memory.frameBytesMax();
             if (!fits(connection, length, bytesMax)) {
                 return false;
@@ -205,7 +205,7 @@ public final class DecodeStage {
                 return false;
             }
         }
-        return frames.reserve(connection, length, receivedBytes, bytes.isDirect());
+        return frames.admit(connection, length, receivedBytes, bytes.isDirect());
     }
 
     /** Returns whether a frame is within a limit of the free heap. Otherwise closes its connection. */

@@ -18,11 +18,6 @@ public final class PausedConnections {
     /** A frame up to this length needs no reservation, because one read of the transport can hold as much. */
     static final int UNRESERVED_FRAME_BYTES = 8 << 10;
 
-    private static final int MEDIUM_FRAME_BYTES = 64 << 10;
-
-    /** A longer frame requires a raised {@code jute.maxbuffer}. */
-    private static final int LARGE_FRAME_BYTES = 2 << 20;
-
     /** A connection that waits for memory, and the length of its next request. */
     private record Waiter(ClientConnection connection, int length) {}
 
@@ -34,11 +29,7 @@ public final class PausedConnections {
     private final Queue<ClientConnection> withSomeSlots = new ConcurrentLinkedQueue<>();
     private final Queue<Waiter> withoutMemory = new ConcurrentLinkedQueue<>();
 
-    // Separate queues keep frames from waiting behind much larger ones.
-    private final FrameReservations mediumFrames;
-    private final FrameReservations largeFrames;
-    private final FrameReservations hugeFrames;
-    private final List<FrameReservations> allFrames;
+    private final ArrivingFrames frames;
     private final LargeWriteGate largeWrites;
 
     private boolean starving;
@@ -46,18 +37,11 @@ public final class PausedConnections {
     public PausedConnections(MemoryAccount memory, LargeWriteGate largeWrites) {
         this.memory = memory;
         this.largeWrites = largeWrites;
-        this.mediumFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
-        this.largeFrames = new FrameReservations(memory::arrivingBytesMax);
-        this.hugeFrames = new FrameReservations(() -> memory.arrivingBytesMax() / 2);
-        this.allFrames = List.of(mediumFrames, largeFrames, hugeFrames);
+        this.frames = new ArrivingFrames(memory);
     }
 
-    /** Returns the reservations for frames of a length. */
-    FrameReservations frames(int length) {
-        if (length <= MEDIUM_FRAME_BYTES) {
-            return mediumFrames;
-        }
-        return length <= LARGE_FRAME_BYTES ? largeFrames : hugeFrames;
+    ArrivingFrames frames() {
+        return frames;
     }
 
     LargeWriteGate largeWrites() {
@@ -67,7 +51,7 @@ public final class PausedConnections {
     /** Releases what a connection has reserved for its next frame, because it is closed or closing. */
     public void closed(ClientConnection connection) {
         largeWrites.abandon(connection);
-        allFrames.forEach(frames -> frames.release(connection));
+        frames.release(connection);
     }
 
     void awaitSlot(ClientConnection connection, boolean gotSome) {
@@ -85,8 +69,8 @@ public final class PausedConnections {
     public void resume() {
         resumeAll(withoutSlot);
         resumeAll(withSomeSlots);
-        if (anyWaitsForFrame()) {
-            allFrames.forEach(frames -> frames.admitWaiting().forEach(ClientConnection::resumeReading));
+        if (frames.hasWaiters()) {
+            frames.admitWaiting().forEach(ClientConnection::resumeReading);
         }
         starving = false;
         if (!withoutMemory.isEmpty()) {
@@ -126,27 +110,18 @@ public final class PausedConnections {
 
     /** Returns whether any connection waits for memory. */
     public boolean anyWaitsForMemory() {
-        return !withoutMemory.isEmpty() || anyWaitsForFrame() || largeWrites.hasWaiters();
-    }
-
-    private boolean anyWaitsForFrame() {
-        return mediumFrames.hasWaiters() || largeFrames.hasWaiters() || hugeFrames.hasWaiters();
+        return !withoutMemory.isEmpty() || frames.hasWaiters() || largeWrites.hasWaiters();
     }
 
     /** Calls a consumer for each connection that waits for memory. */
     public void forEachWaitingForMemory(Consumer<ClientConnection> consumer) {
         withoutMemory.forEach(waiter -> consumer.accept(waiter.connection()));
-        allFrames.forEach(frames -> frames.waiting().forEach(consumer));
+        frames.waiting().forEach(consumer);
         largeWrites.waiting().forEach(consumer);
     }
 
-    /**
-     * Returns the connections that have stalled in a frame for the given number of calls, while others waited for
-     * their memory. Counting calls keeps a pause of the server from being mistaken for an idle client.
-     */
-    public List<ClientConnection> stalledInFrame(int checks) {
-        return allFrames.stream()
-                .flatMap(frames -> frames.stalled(checks).stream())
-                .toList();
+    /** Lets others pass the slow senders, and returns the senders that must be closed for that. Call every 50 ms. */
+    public List<ClientConnection> checkSlowSenders() {
+        return frames.hasWaiters() ? frames.check() : List.of();
     }
 }

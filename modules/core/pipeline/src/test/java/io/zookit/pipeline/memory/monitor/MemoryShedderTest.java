@@ -19,12 +19,14 @@ class MemoryShedderTest {
     private final StandaloneFixture fixture = new StandaloneFixture();
     private final MemoryAccount memory = fixture.memory;
     private final List<ClientConnection> connections = new ArrayList<>();
+    private long dataBytes;
     private long liveBytes;
     private final MemoryShedder shedder = new MemoryShedder(
             memory,
             connections,
             fixture.state.watches(),
             fixture.replies.unread(),
+            () -> dataBytes,
             () -> liveBytes,
             fixture.violations);
 
@@ -40,14 +42,15 @@ class MemoryShedderTest {
     }
 
     @Test
-    void onlyTheLargestConnectionIsClosedWhenTheDataTakesItsSpace() {
+    void theLargestConnectionIsClosedOnlyWhenNoLimitHasKeptTheDataOutOfItsMemory() {
         Client medium = withIdentities(MEGABYTE);
         Client large = withIdentities(2 * MEGABYTE);
-        memory.update(10 * MEGABYTE, 16 * MEGABYTE);
+        memory.update(0, 16 * MEGABYTE);
+        dataBytes = memory.budget().poolBytes();
         shedder.run(0);
         assertFalse(large.transport.isClosed());
 
-        memory.update(16 * MEGABYTE, 16 * MEGABYTE);
+        dataBytes = 32 * MEGABYTE;
         shedder.run(1_000);
         assertTrue(large.transport.isClosed());
         assertFalse(medium.transport.isClosed());

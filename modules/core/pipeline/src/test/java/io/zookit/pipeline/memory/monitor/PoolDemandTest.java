@@ -25,8 +25,7 @@ class PoolDemandTest {
     private final List<ClientConnection> connections = new ArrayList<>();
     private long reportedBytes;
     private long nowMillis;
-    private final PoolDemand demand =
-            new PoolDemand(fixture.state, memory, connections, bytes -> reportedBytes = bytes);
+    private final PoolDemand demand = new PoolDemand(fixture.state, memory, bytes -> reportedBytes = bytes);
 
     private long measure() {
         memory.update(0, fixture.state.watches().bytes());
@@ -46,17 +45,14 @@ class PoolDemandTest {
     }
 
     @Test
-    void oneGreedyClientTakesNothingFromTheData() {
+    void allWatchesCountUntilTheyAreRemoved() {
+        connect(10, 10);
+        assertEquals(0, measure(), "a small demand is not reported");
         connect(1, 60_000);
-        assertEquals(0, measure());
-    }
-
-    @Test
-    void manyOrdinaryClientsTakeABoundedPart() {
         connect(200, 300);
-        assertEquals(fixture.state.watches().bytes() - budget.clientReserveBytes() / 2, measure());
-        connect(600, 300);
-        assertEquals(budget.dataBytes() / 100 * 40, measure());
+        long watchBytes = fixture.state.watches().bytes();
+        assertEquals(watchBytes + watchBytes / 15, measure());
+
         connections.forEach(fixture.state.watches()::removeAll);
         assertEquals(0, measure());
     }

@@ -1,0 +1,78 @@
+package io.zookit.member.peer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.zookit.integrity.StoredValues;
+import io.zookit.operation.DataLimit.Budget;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.ValueStore;
+import io.zookit.tree.HeapLayout;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the data limits of the voters in the value {@code voterLimits}, so that the limit of a voter that is down survives
+ * restarts of the others. Each line has a server id, its limit, its reserve, its region size, and whether it compresses references.
+ *
+ * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
+ */
+public final class StoredVoterLimits {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredVoterLimits.class);
+    private static final String LINE = "(-?[0-9]{1,18} ){4}(true|false)";
+
+    private final ValueStore values;
+    private final Executor background;
+    private SortedMap<Long, Budget> limits = new TreeMap<>();
+
+    /**
+     * Reads the stored limits. A damaged value counts as absent, because the voters report their limits again.
+     *
+     * @param background runs the writes, in order
+     */
+    public StoredVoterLimits(ValueStore values, Executor background) {
+        this.values = values;
+        this.background = background;
+        byte[] stored = StoredValues.ifIntact(values, StoredValues.VOTER_LIMITS);
+        for (String line : stored == null
+                ? List.<String>of()
+                : new String(stored, UTF_8).lines().toList()) {
+            if (line.matches(LINE)) {
+                String[] fields = line.split(" ", -1);
+                HeapLayout layout = new HeapLayout(Boolean.parseBoolean(fields[4]), Long.parseLong(fields[3]));
+                limits.put(
+                        Long.parseLong(fields[0]),
+                        new Budget(Long.parseLong(fields[1]), layout, Long.parseLong(fields[2])));
+            }
+        }
+    }
+
+    SortedMap<Long, Budget> limits() {
+        return limits;
+    }
+
+    /** Stores the limits, unless they are unchanged. */
+    void save(SortedMap<Long, Budget> current) {
+        if (current.equals(limits)) {
+            return;
+        }
+        limits = current;
+        StringBuilder text = new StringBuilder();
+        current.forEach((id, budget) -> text.append(id + " " + budget.bytes() + " " + budget.reserveBytes() + " "
+                + budget.layout().regionBytes() + " " + budget.layout().compressedReferences() + "\n"));
+        background.execute(() -> write(text.toString()));
+    }
+
+    private void write(String text) {
+        try {
+            values.put(StoredValues.VOTER_LIMITS, text.getBytes(UTF_8));
+        } catch (StorageException failure) {
+            LOG.warn(
+                    "Cannot store the data limits of the voters: {}. After a restart, this server may not know the limit of a voter that is down",
+                    failure.getMessage());
+        }
+    }
+}
