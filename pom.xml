@@ -84,15 +84,15 @@
         <disruptor.version>4.0.0</disruptor.version>
         <mapdb.version>3.1.0</mapdb.version>
         <mapdb.kotlin.version>1.9.25</mapdb.kotlin.version>
-        <mapdb.lz4.version>1.15.0</mapdb.lz4.version>
+        <mapdb.lz4.version>1.16.0</mapdb.lz4.version>
         <mapdb.elsa.version>3.0.0-M5</mapdb.elsa.version>
         <aircompressor.version>2.0.3</aircompressor.version>
-        <netty.version>4.2.21.Final</netty.version>
-        <slf4j.version>2.0.17</slf4j.version>
+        <netty.version>4.2.22.Final</netty.version>
+        <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
         <jline.version>4.7.0</jline.version>
-        <jspecify.version>1.0.0</jspecify.version>
+        <jspecify.version>1.0.1</jspecify.version>
         <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
 
         <!-- Tests only. -->
