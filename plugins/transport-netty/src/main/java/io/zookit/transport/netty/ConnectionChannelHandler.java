@@ -61,6 +61,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         if (remote instanceof InetSocketAddress from && local instanceof InetSocketAddress to) {
             NettyConnection opened = new NettyConnection(context, round, settings, new PeerFacts(from, to, List.of()));
             connection = opened;
+            opened.expectHandshake(encryption != null);
             opened.open(receivers);
         } else {
             // The peer has already disconnected.

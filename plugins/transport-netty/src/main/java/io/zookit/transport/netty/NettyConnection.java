@@ -30,9 +30,6 @@ import org.slf4j.LoggerFactory;
  * not close in time, the connection is aborted.
  */
 final class NettyConnection implements Connection, ChannelFutureListener, InboundBufferBudget.Reader {
-    /** The measured heap of an idle TLS engine with its session. */
-    private static final int TLS_HEAP_BYTES = 6 << 10;
-
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
 
     private final ChannelHandlerContext context;
@@ -188,15 +185,21 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         outbound = true;
     }
 
+    /** Sets whether a TLS handshake may follow, so that its memory is charged before it starts. */
+    void expectHandshake(boolean possible) {
+        extraHeapBytes = possible ? TlsHeap.HANDSHAKE_BYTES : 0;
+    }
+
     /** Switches the connection to TLS for all further traffic. */
     void byTls(TlsState side) {
-        extraHeapBytes = TLS_HEAP_BYTES;
+        expectHandshake(true);
         tls = side;
     }
 
     /** Stores the client certificates after the handshake, before the first application byte is delivered. */
     void identified(List<X509Certificate> certificates) {
         peer = new PeerFacts(peer.remoteAddress(), peer.localAddress(), certificates);
+        extraHeapBytes = TlsHeap.establishedBytes(certificates);
     }
 
     /** Called when the TLS layer's buffered bytes or waiting state have changed. */

@@ -109,6 +109,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             if ((bytes.getByte(bytes.readerIndex()) & 0xff) == HANDSHAKE) {
                 begin(reading, to);
             } else if (takesPlain) {
+                to.expectHandshake(false);
                 reading.pipeline().remove(this);
                 reading.fireChannelRead(message);
                 return;
