@@ -236,5 +236,5 @@ if [ ! -f "$data/myid" ]; then
   echo "${ZOO_SERVER_ID:-1}" > "$data/myid"
 fi
 serve_found_data
-export ZK_SERVER_HEAP="${ZOO_HEAP_SIZE:-1024}" ZOO_LOG4J_PROP="${ZOO_LOG_LEVEL:-INFO},CONSOLE"
+export ZK_SERVER_HEAP="${ZOO_HEAP_SIZE:-${ZK_SERVER_HEAP:-}}" ZOO_DEFAULT_HEAP=1024 ZOO_LOG4J_PROP="${ZOO_LOG_LEVEL:-INFO},CONSOLE"
 exec "$@"

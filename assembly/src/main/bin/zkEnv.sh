@@ -8,7 +8,7 @@
 #   ZOO_LOG_FILE               the log's file name (zookeeper-<user>-server-<host>.log); with a path, its directory counts too
 #   ZOO_LOG4J_PROP             level and targets: INFO,CONSOLE,ROLLINGFILE
 #   JAVA_HOME                  the Java to use (otherwise the first java on the PATH); a distribution with a runtime/ uses that
-#   ZK_SERVER_HEAP             heap of the server in MB (1000)
+#   ZK_SERVER_HEAP             heap of the server in MB (1000, or less if the memory is too small for that)
 #   SERVER_JVMFLAGS, JVMFLAGS  further options for Java; a later one wins. One with a blank stands in quotes: -Dname='a value'
 #   CLASSPATH                  more jars for logging, such as an encoder that logback.xml names; they may lie in lib/ too
 #   ZOOLIBDIR, ZOOPLUGINDIR    lib/ and plugins/ when they are kept elsewhere
@@ -262,6 +262,15 @@ add_default_options() {
   done
 }
 
+# Adds the default heap to java_command, unless the user's options size the heap. The argument is its size in MB, which the JVM reduces to a share
+# of the container's or the machine's memory. The smaller share applies below 312 MB. Call after inspect_user_flags.
+add_default_heap() {
+  if [ "$heap_megabytes" -eq 0 ] && ! user_sets MaxRAMPercentage && ! user_sets MaxRAMFraction; then
+    add_default_options "-XX:ErgoHeapSizeLimit=${1}m" -XX:MaxRAMPercentage=60 -XX:MinRAMPercentage=40
+    heap_megabytes="$1"
+  fi
+}
+
 # Exits if ZOO_FOOTPRINT has an unknown value.
 check_footprint() {
   case "${ZOO_FOOTPRINT:-default}" in
@@ -322,8 +331,9 @@ default_tool_flags() {
 ZOOLIBDIR="${ZOOLIBDIR:-$ZOOKEEPER_PREFIX/lib}"
 ZOOPLUGINDIR="${ZOOPLUGINDIR:-$ZOOKEEPER_PREFIX/plugins}"
 ZOO_LOG4J_PROP="${ZOO_LOG4J_PROP:-INFO,CONSOLE,ROLLINGFILE}"
-ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-1000}"
-SERVER_JVMFLAGS="-Xmx${ZK_SERVER_HEAP}m ${SERVER_JVMFLAGS:-}"
+# Only the image's entry point for Bitnami's variables has another default.
+ZOO_DEFAULT_HEAP="${ZOO_DEFAULT_HEAP:-1000}"
+SERVER_JVMFLAGS="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
 
 # The last line of the server's archive, which names the jars that it was built from. The JVM accepts an archive from a copy of the jars, but its

@@ -25,8 +25,9 @@ if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
 fi
 user_flags=()
 heap_megabytes=0
-read_flags "-Xmx256m ${GATEWAY_JVMFLAGS:-}"
+read_flags "${GATEWAY_JVMFLAGS:-}"
 inspect_user_flags
+add_default_heap 256
 add_daemon_options
 # The pauses of the serial collector grow with the heap.
 if [ "$heap_megabytes" -le 256 ] && [ "$heap_megabytes" -gt 0 ]; then

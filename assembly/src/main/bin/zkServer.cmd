@@ -16,12 +16,13 @@ set "USER_OPTIONS=. !SERVER_JVMFLAGS! !JVMFLAGS! !JAVA_TOOL_OPTIONS! !JDK_JAVA_O
 set "PLAIN_OPTIONS=!USER_OPTIONS:-X=!"
 set "PLAIN_OPTIONS=!PLAIN_OPTIONS:@=!"
 set "LARGE="
-if "!PLAIN_OPTIONS!"=="!USER_OPTIONS!" if %ZK_SERVER_HEAP% GEQ 4000 set "LARGE=yes"
-endlocal & set "LARGE=%LARGE%"
+if "!PLAIN_OPTIONS!"=="!USER_OPTIONS!" if defined ZK_SERVER_HEAP if !ZK_SERVER_HEAP! GEQ 4000 set "LARGE=yes"
+if not defined ZK_SERVER_HEAP if not "!USER_OPTIONS:MaxRAMPercentage=!"=="!USER_OPTIONS!" set "ZOOHEAP="
+endlocal & set "LARGE=%LARGE%" & set "ZOOHEAP=%ZOOHEAP%"
 if defined LARGE set "HEAP_OPTIONS=-XX:+UseG1GC -XX:MaxNewSize=96m -XX:MaxGCPauseMillis=30 -XX:G1MixedGCCountTarget=64 -XX:InitiatingHeapOccupancyPercent=60 -XX:InitialRAMPercentage=75"
 rem Options that shorten startup and warm-up; zkEnv.sh explains them.
 set "TUNING_OPTIONS=-Dio.netty.leakDetection.level=disabled -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=6000 -XX:Tier3DelayOn=0 -XX:Tier3DelayOff=0 -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,io.*::*,0.25 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=15000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=400000 -XX:MaxHeapFreeRatio=100"
-"%JAVA%" "-Xmx%ZK_SERVER_HEAP%m" %TUNING_OPTIONS% %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
+"%JAVA%" %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
 exit /b %ERRORLEVEL%
 
 :unexpected

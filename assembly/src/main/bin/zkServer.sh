@@ -220,6 +220,7 @@ build_java_command() {
     "-XX:OnOutOfMemoryError=kill -9 %p"
   )
   inspect_user_flags
+  add_default_heap "$ZOO_DEFAULT_HEAP"
   add_daemon_options
   # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
   add_default_options -XX:MaxHeapFreeRatio=100

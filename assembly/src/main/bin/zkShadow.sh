@@ -74,8 +74,8 @@ configure() {
   JVMFLAGS="$properties" "$bin/zkTool.sh" --config "$directory" shadow init --dir "$directory" "${arguments[@]}" || exit
   # Later commands need the same heap and Kerberos configuration.
   # shellcheck disable=SC2016
-  printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%d}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
-    "${ZK_SERVER_HEAP:-1000}" "$(grep '^-Djava\.security\.krb5' <<< "$properties")" > "$directory/zookeeper-env.sh"
+  printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%s}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
+    "${ZK_SERVER_HEAP:-}" "$(grep '^-Djava\.security\.krb5' <<< "$properties")" > "$directory/zookeeper-env.sh"
   echo "$directory" > "$directory/location"
 }
 

@@ -9,5 +9,5 @@ for %%V in (backup restore history read export recover undelete top session owne
 rem Java prints its warnings on standard output, which may carry a backup.
 set ZOOOUTPUT=
 if "%~1"=="backup" set ZOOOUTPUT=-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr
-"%JAVA%" %ZOOOUTPUT% "-Xmx%ZK_SERVER_HEAP%m" -Dzookit.log.level=OFF -Dzookit.log.console=NONE "-Dlogback.configurationFile=%ZOOLOGBACK%" %CLIENT_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" "-Dzookit.config=%ZOOCFG%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT %ZOOSECURE% -m io.zookit.cli/io.zookit.cli.Main %*
+"%JAVA%" %ZOOOUTPUT% %ZOOHEAP% -Dzookit.log.level=OFF -Dzookit.log.console=NONE "-Dlogback.configurationFile=%ZOOLOGBACK%" %CLIENT_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" "-Dzookit.config=%ZOOCFG%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT %ZOOSECURE% -m io.zookit.cli/io.zookit.cli.Main %*
 exit /b %ERRORLEVEL%

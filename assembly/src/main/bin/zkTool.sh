@@ -33,18 +33,36 @@ case "$1" in
   shadow) [ "${2:-}" != init ] || secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
 esac
 # check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.
-server_properties=()
-heap_flags=("-Xmx${ZK_SERVER_HEAP}m")
+is_memory_flag() {
+  case "$1" in
+    -Xmx* | -mx* | -XX:MaxHeapSize=* | -XX:MaxRAM* | -XX:MinRAM* | -XX:ErgoHeapSizeLimit=* | -XX:MaxDirectMemorySize=*) ;;
+    -XX:?Use*GC | -XX:?UseCompressedOops | -XX:?UseContainerSupport | -XX:G1HeapRegionSize=*) ;;
+    *) return 1 ;;
+  esac
+}
 if [ "$1" = check-config ]; then
+  flags=()
   read_flags "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do
     case "$flag" in
-      -Xmx* | -XX:[+-]UseCompressedOops | -XX:G1HeapRegionSize=*) heap_flags+=("$flag") ;;
-      -Dzookeeper.* | -Djute.* | -Dreadonlymode.* | -Dznode.* | -Djava.security.*) server_properties+=("$flag") ;;
+      -Dzookeeper.* | -Djute.* | -Dreadonlymode.* | -Dznode.* | -Djava.security.*) flags+=("$flag") ;;
+      *) ! is_memory_flag "$flag" || flags+=("$flag") ;;
     esac
   done
+  read_flags "${CLIENT_JVMFLAGS:-}"
+  for flag in "${user_flags[@]}"; do
+    is_memory_flag "$flag" || flags+=("$flag")
+  done
+  read_flags "${JVMFLAGS:-}"
+  user_flags=("${flags[@]}" "${user_flags[@]}")
+else
+  read_flags "${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m} ${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 fi
-read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
+inspect_user_flags
+add_default_heap "$ZOO_DEFAULT_HEAP"
+if [ "$1" = check-config ] && [ "${ZOO_FOOTPRINT:-}" = small ] && [ "$heap_megabytes" -lt 4000 ]; then
+  add_small_heap_options serial
+fi
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
 tool_flags=()
@@ -64,7 +82,7 @@ user_sets_paths() {
 use_class_path() {
   local first_jars own_jars other_jars jar classpath
   # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
-  if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$ZK_SERVER_HEAP" -lt 32000 ] && use_class_archive; then
+  if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$heap_megabytes" -lt 32000 ] && use_class_archive; then
     tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
   fi
   # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
@@ -99,8 +117,6 @@ case "$1" in
 esac
 # What a tool has to say it prints; the log of the parts it uses would only repeat it.
 exec "${java_command[@]}" \
-  "${heap_flags[@]}" \
-  "${server_properties[@]}" \
   "${tool_flags[@]}" \
   "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider" \
   "-Dslf4j.internal.verbosity=ERROR" \

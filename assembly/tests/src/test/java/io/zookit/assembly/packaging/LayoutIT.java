@@ -133,9 +133,13 @@ class LayoutIT {
         options.addAll(tuningOptions("zkEnv.sh"));
         // Java 25 warns about this option, and zkServer.cmd does not know the version.
         options.remove("-XX:PerfDataSamplingInterval=1000");
+        // zkEnv.sh takes this value from a variable.
+        options.add("-XX:ErgoHeapSizeLimit=1000m");
+        Set<String> onWindows = tuningOptions("zkServer.cmd");
+        onWindows.addAll(tuningOptions("zkEnv.cmd"));
 
         assertTrue(options.contains("-XX:MaxInlineLevel=9"), options::toString);
-        assertEquals(options, tuningOptions("zkServer.cmd"));
+        assertEquals(options, onWindows);
     }
 
     private Set<String> tuningOptions(String script) throws IOException {

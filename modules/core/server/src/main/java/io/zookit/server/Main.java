@@ -5,6 +5,7 @@ import io.zookit.config.Mode;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
+import io.zookit.kernel.ServerMemory;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.storage.StorageException;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** The server's command-line entry point, which the scripts of a distribution start. */
@@ -103,7 +105,9 @@ public final class Main {
         DnsCacheTtl.lookUp();
         // Initialize the JVM's random source now, in parallel with logging setup, rather than on first use.
         new SecureRandom().nextInt();
+        Optional<String> oversize = ServerMemory.oversizeWarning();
         logging.await();
+        oversize.ifPresent(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
         serve(config, plugins);
     }
 

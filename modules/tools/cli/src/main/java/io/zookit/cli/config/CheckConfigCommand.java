@@ -10,6 +10,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.kernel.Plugins;
+import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
 import io.zookit.server.StartupCheck;
 import io.zookit.spi.storage.Storage;
@@ -99,6 +100,7 @@ public final class CheckConfigCommand extends ToolCommand {
         if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
             // Scripts parse the standard output.
             MemoryReport.print(config, err());
+            ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
             problems.addAll(ListenAddressCheck.run(config));
             compareStorages(new DataLocation(file, config), context, problems);
             problems.addAll(DataCheck.problems(new DataLocation(file, config), context));
