@@ -52,10 +52,13 @@ final class MoveReplay {
             replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
         } else if (request.xid() != Xid.RELAY_WATCHES) {
             return continueReplay(relay, replay, request, context);
-        } else if (replay.add(request, context) && replies.recharge(connection)) {
-            replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
         } else {
-            relay.refuseMove(MoveRefusal.ofAllMembers("the watches are malformed or exceed a limit"));
+            replay.skipTo(request);
+            if (replay.add(request, context) && replies.recharge(connection)) {
+                replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
+            } else {
+                relay.refuseMove(MoveRefusal.ofAllMembers("the watches are malformed or exceed a limit"));
+            }
         }
         return true;
     }
@@ -68,7 +71,8 @@ final class MoveReplay {
             return true;
         }
         MoveHistory.Write executed = writes.next(connection.sessionId(), replay.zxid());
-        boolean precedesWrite = executed != null && WatchReplay.isRepeatable(request);
+        boolean precedesWrite =
+                executed != null && request instanceof ReadRequest<?> && RelayConnect.isRepeatable(request.code());
         long target = context.tree().lastZxid();
         if (executed != null) {
             target = precedesWrite ? executed.previousZxid() : executed.zxid();
@@ -89,12 +93,17 @@ final class MoveReplay {
         return true;
     }
 
-    /** Responds to a read whose client has sent a later write that was executed. */
+    /**
+     * Responds to a read whose client has sent a later write that was executed. A sync need not wait, because the state before that write includes
+     * everything that was committed when the sync was sent.
+     */
     private void repeatRead(
             MovingConnection relay, WatchReplay replay, ReadRequest<?> read, long writeZxid, ReadContext context) {
         if (context.tree().recentVersions().covers(writeZxid)) {
+            ReadContext earlier = replay.context(context, new EarlierTree(context.tree(), writeZxid));
+            ErrorCode size = reads.checkSize(relay.connection, read, earlier);
             JuteWriter body = replies.begin(relay.connection, read.xid(), replay.zxid());
-            replies.end(relay.connection, replay.answerBefore(writeZxid, read, context, body));
+            replies.end(relay.connection, size == ErrorCode.OK ? read.answer(earlier, body) : size);
         } else {
             relay.refuseMove(MoveRefusal.permanent("the member no longer has the state before a write"));
         }

@@ -27,7 +27,7 @@ final class MovingConnection extends RelayConnection implements ConditionalMove 
             RelayTickets tickets,
             RelayMoves moves,
             MoveReplay replay) {
-        super(connection, first, core, heartbeats, tickets);
+        super(connection, first, true, core, heartbeats, tickets);
         this.move = Objects.requireNonNull(first.move(), "move");
         this.moves = moves;
         this.replay = replay;
@@ -59,7 +59,7 @@ final class MovingConnection extends RelayConnection implements ConditionalMove 
     /** A gateway may move a session to the member that a Kerberos login names, and must end that move's replay first. */
     @Override
     public boolean mayPrecedeLogin(Request request) {
-        return isReplaying() && WatchReplay.isEndMarker(request);
+        return isReplaying() && WatchReplay.isMarker(request);
     }
 
     @Override

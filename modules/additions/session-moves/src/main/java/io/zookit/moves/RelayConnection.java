@@ -28,15 +28,21 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
     private final RelayTickets tickets;
     private final int heartbeatMillis;
     private final boolean hasAbility;
+    private final boolean explicit;
     private byte[] ticket;
 
     /** A peer receives no notice before its connect request has been handled. */
     private boolean negotiated;
 
-    /** The first frame is not charged, so only its small parts are kept. */
+    /**
+     * The first frame is not charged, so only its small parts are kept.
+     *
+     * @param explicit whether the peer has sent a {@link RelayConnect}. Any other peer expects the connect response as its first frame
+     */
     RelayConnection(
             ClientConnection connection,
             RelayConnect first,
+            boolean explicit,
             PipelineCore core,
             RelayHeartbeats heartbeats,
             RelayTickets tickets) {
@@ -48,6 +54,7 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
         this.heartbeatMillis =
                 first.heartbeatMillis() <= 0 ? RelayConnect.DEFAULT_HEARTBEAT_MILLIS : first.heartbeatMillis();
         this.hasAbility = (first.connect().protocolVersion() & RelayConnect.ABILITY) != 0;
+        this.explicit = explicit;
         this.ticket = first.ticket();
     }
 
@@ -75,6 +82,8 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
         negotiated = true;
         if (refusal != null) {
             refuseMove(refusal);
+        } else if (explicit) {
+            heartbeats.connecting.add(this);
         }
         return refusal == null;
     }
@@ -131,6 +140,11 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
     }
 
     // ---- notices
+
+    /** Returns whether the relay waits for its connect response. */
+    boolean isConnecting() {
+        return state.phase() == RelayState.Phase.CONNECTING && !connection.isClosed();
+    }
 
     /** Returns whether the relay has moved here and has not yet received all that it missed. */
     boolean isReplaying() {

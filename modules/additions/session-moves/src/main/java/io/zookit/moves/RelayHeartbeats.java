@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelayHeartbeats implements TimedTask {
     private static final String LEAVE_REASON = "the member is draining or stopping";
-    private static final int INTERVAL_MILLIS_MIN = 50;
+    static final int INTERVAL_MILLIS_MIN = 50;
     private static final int INTERVAL_MILLIS_MAX = 10_000;
+
+    final ConnectHeartbeats connecting;
 
     private final ServerContext server;
     private final ReplyStage replies;
@@ -35,6 +37,7 @@ final class RelayHeartbeats implements TimedTask {
         this.server = server;
         this.replies = replies;
         this.member = member;
+        this.connecting = new ConnectHeartbeats(server, member);
     }
 
     /** Returns the number of relays that have a session. Thread-safe. */

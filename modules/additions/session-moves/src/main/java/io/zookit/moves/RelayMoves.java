@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>A read keeps its position.</b> One that precedes an executed write sees the state before that write. Any
  *       other read follows all executed writes, and sees the current state.
  *   <li><b>No event is lost or reordered.</b> The watches are restored as they were at the cursor, and the recent changes
- *       are fired against them in zxid order, interleaved with the responses.
+ *       are fired against them in zxid order, interleaved with the responses. A relay that has kept reading on its old connection starts the
+ *       replay with its later cursor. That precedes the move, which fences the old connection.
  *   <li><b>A move never displaces a newer connection.</b> This member checks the moves that it has applied since the
  *       cursor, and the leader checks the rest.
  *   <li><b>A refusal leaves the old connection usable.</b> Only a move that the leader accepts fences connections on

@@ -46,7 +46,7 @@ final class RelayState {
     /** Whether a move would lose identities, or interrupt a login. */
     private boolean identitiesPinned;
 
-    private long heartbeatMillis;
+    private long heartbeatMillis = Long.MIN_VALUE;
     private long leaveMillis = Long.MAX_VALUE;
     private volatile @Nullable String invalidInput;
 
@@ -134,7 +134,7 @@ final class RelayState {
     }
 
     int memberFlags() {
-        return RelayNotice.REPLAYS_READS | (unconfirmed ? RelayNotice.UNCONFIRMED : 0);
+        return RelayNotice.REPLAYS_READS | RelayNotice.REPLAYS_ALL_READS | (unconfirmed ? RelayNotice.UNCONFIRMED : 0);
     }
 
     // ---- timers, on the monotonic clock

@@ -45,7 +45,7 @@ final class ServerRelays implements Relays {
         }
         if (RelayConnection.wantsNotices(request)) {
             RelayConnect implied = new RelayConnect(request, 0, null, new byte[0], null);
-            connection.protocol(new RelayConnection(connection, implied, core, heartbeats, tickets));
+            connection.protocol(new RelayConnection(connection, implied, false, core, heartbeats, tickets));
         }
         return Relays.super.select(connection, request, rest);
     }
@@ -62,7 +62,7 @@ final class ServerRelays implements Relays {
             // Another member may accept a session that is moving.
             return refuse(connection, move == null ? Kind.CLOSE : Kind.LEAVE, refusal);
         } else if (move == null) {
-            connection.protocol(new RelayConnection(connection, first, core, heartbeats, tickets));
+            connection.protocol(new RelayConnection(connection, first, true, core, heartbeats, tickets));
         } else if (moves == null) {
             return refuse(connection, Kind.CLOSE, "a standalone server does not support moves");
         } else {
@@ -83,7 +83,7 @@ final class ServerRelays implements Relays {
 
     @Override
     public List<TimedTask> timers() {
-        return List.of(heartbeats, tickets);
+        return List.of(heartbeats, heartbeats.connecting, tickets);
     }
 
     @Override

@@ -14,6 +14,8 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.moves.RelayFixture.Relay;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.JuteReader;
@@ -163,6 +165,22 @@ class RelayMovesTest {
         assertEquals(RelayNotice.Kind.HEARTBEAT, notice(relay));
         assertTrue(relay.transport().isClosed());
         assertEquals(0, fixture.core.memory.clientBytes());
+    }
+
+    @Test
+    void aWaitingRelayGetsAHeartbeatOnlyAfterAQuorumHasConfirmedTheLeader() {
+        become(Role.FOLLOWING, true);
+        Relay relay = fixture.move(SESSION);
+        fixture.runTimers(0, relay);
+        fixture.runTimers(5_000, relay);
+        fixture.core.replies.flush();
+        assertEquals(List.of(), relay.transport().frames());
+
+        ((EnsembleReplica) fixture.member.replica()).responseReceived(LeaseMessages.response(List.of()));
+        fixture.core.tasks.drain();
+        fixture.core.replies.flush();
+
+        assertEquals(RelayNotice.Kind.HEARTBEAT, notice(relay));
     }
 
     @Test

@@ -76,7 +76,7 @@ final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperati
         @Override
         public @Nullable ZnodeView find(String path) {
             work.spend(1, path.length());
-            Znode node = context.tree().find(path);
+            Znode node = context.znodes().find(path);
             return node == null
                     ? null
                     : new ExtensionZnode(

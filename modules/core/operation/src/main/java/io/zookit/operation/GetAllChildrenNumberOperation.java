@@ -30,8 +30,8 @@ final class GetAllChildrenNumberOperation implements ReadOperation<PathRequest> 
         // As in ZooKeeper, the empty path acts as the parent of the root, so the root is counted too.
         reply.writeInt(
                 path.isEmpty()
-                        ? context.tree().descendantCount(ZnodePath.ROOT) + 1
-                        : context.tree().descendantCount(path));
+                        ? context.znodes().descendantCount(ZnodePath.ROOT) + 1
+                        : context.znodes().descendantCount(path));
         return ErrorCode.OK;
     }
 }

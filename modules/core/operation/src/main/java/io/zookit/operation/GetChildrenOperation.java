@@ -46,7 +46,11 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
         if (watched != ErrorCode.OK) {
             return watched;
         }
-        reply.writeEncodedVector(node.childCount(), context.childLists().names(node));
+        if (context.znodes() == context.tree()) {
+            reply.writeEncodedVector(node.childCount(), context.childLists().names(node));
+        } else {
+            reply.writeStrings(node.childNames());
+        }
         if (code == OpCode.GET_CHILDREN2) {
             reply.writeStat(node.stat());
         }

@@ -28,7 +28,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
         // A prefix that is empty or the root after trimming matches everything. Any other prefix is used untrimmed.
         String prefix = requested == null || isBlankOrRoot(requested.trim()) ? "" : requested;
         List<String> found = new ArrayList<>();
-        for (String path : context.tree().ephemerals(context.caller().sessionId())) {
+        for (String path : context.znodes().ephemerals(context.caller().sessionId())) {
             if (path.startsWith(prefix)) {
                 found.add(path);
             }
@@ -40,7 +40,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
     @Override
     public long answerBytes(NameRequest request, ReadContext context) {
         long bytes = 0;
-        for (String path : context.tree().ephemerals(context.caller().sessionId())) {
+        for (String path : context.znodes().ephemerals(context.caller().sessionId())) {
             bytes += Integer.BYTES + path.getBytes(StandardCharsets.UTF_8).length;
         }
         return bytes;

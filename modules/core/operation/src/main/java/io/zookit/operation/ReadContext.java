@@ -6,6 +6,7 @@ import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
+import io.zookit.tree.TreeReader;
 import io.zookit.tree.Znode;
 import io.zookit.watch.WatchTable;
 import io.zookit.watch.WatcherType;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The inputs for serving a read.
  *
  * @param tree the committed tree
+ * @param znodes what the read sees: the tree, or an earlier state of it
  * @param childLists the encoded child lists of the tree
  * @param watches the server's watch table
  * @param access checks the client's permissions
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReadContext(
         DataTree tree,
+        TreeReader znodes,
         ChildListCache childLists,
         WatchTable<Caller> watches,
         AccessControl access,
@@ -39,7 +42,7 @@ public record ReadContext(
             AccessControl access,
             Caller caller,
             RequestLimits limits) {
-        this(tree, childLists, watches, access, caller, limits, new AccessCheck(access, limits.listener()));
+        this(tree, tree, childLists, watches, access, caller, limits, new AccessCheck(access, limits.listener()));
     }
 
     /**
@@ -48,7 +51,7 @@ public record ReadContext(
      */
     @Nullable
     Znode find(@Nullable String path) {
-        return path == null ? null : tree.find(path.isEmpty() ? ZnodePath.ROOT : path);
+        return path == null ? null : znodes.find(path.isEmpty() ? ZnodePath.ROOT : path);
     }
 
     /** Sets a one-shot watch if the caller requested one. Returns OK or the error code. */

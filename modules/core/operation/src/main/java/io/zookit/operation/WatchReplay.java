@@ -2,17 +2,13 @@ package io.zookit.operation;
 
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
-import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
-import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.RecentChanges;
-import io.zookit.tree.RecentVersions;
+import io.zookit.tree.TreeReader;
 import io.zookit.watch.WatchCatchUp;
 import io.zookit.watch.WatchConsumer;
 import io.zookit.watch.WatchTable;
-import io.zookit.watch.WatcherType;
-import io.zookit.wire.JuteWriter;
 import io.zookit.wire.Xid;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,9 +47,16 @@ public final class WatchReplay {
                 && register(watches, WatchCatchUp.PERSISTENT_RECURSIVE, set.persistentRecursive(), context);
     }
 
-    /** Returns whether a request is the empty setWatches2 that ends a replay, and has no other effect. */
-    public static boolean isEndMarker(Request request) {
-        return request.xid() == Xid.RELAY_RESUME
+    /** Starts after the zxid of a setWatches2 request instead, if that is later. Call before {@link #add}. */
+    public void skipTo(Request request) {
+        if (watches.watchCount() == 0 && request.body() instanceof SetWatchesOperation.SetWatches set) {
+            zxid = Math.max(zxid, set.relativeZxid());
+        }
+    }
+
+    /** Returns whether a request is an empty setWatches2 that starts or ends a replay, and has no other effect. */
+    public static boolean isMarker(Request request) {
+        return (request.xid() == Xid.RELAY_RESUME || request.xid() == Xid.RELAY_WATCHES)
                 && request.body() instanceof SetWatchesOperation.SetWatches set
                 && set.count() == 0;
     }
@@ -98,41 +101,17 @@ public final class WatchReplay {
         }
     }
 
-    /** Returns whether {@link #answerBefore} can serve a request. */
-    public static boolean isRepeatable(Request request) {
-        return (request.code() == OpCode.GET_DATA || request.code() == OpCode.EXISTS)
-                && request instanceof ReadRequest<?>;
-    }
-
-    /**
-     * Serves a getData or exists with the state before a transaction that the tree's {@link RecentVersions} cover. The
-     * replay must have advanced to the preceding transaction, so that a new watch sees all later changes.
-     */
-    public ErrorCode answerBefore(long laterZxid, ReadRequest<?> read, ReadContext current, JuteWriter reply) {
-        ReadContext context = new ReadContext(
-                current.tree(), current.childLists(), watches, current.access(), current.caller(), current.limits());
-        PathRequest request = read.body() instanceof PathRequest body ? body : null;
-        String path = request == null ? null : request.path();
-        RecentVersions.Version earlier = path == null
-                ? null
-                : context.tree().recentVersions().before(laterZxid, path.isEmpty() ? ZnodePath.ROOT : path);
-        if (request == null || path == null || earlier == null) {
-            return read.answer(context, reply);
-        }
-        Stat stat = earlier.stat();
-        boolean withData = read.code() == OpCode.GET_DATA;
-        if (stat != null && !context.allows(path, earlier.acl(), Permissions.READ)) {
-            return ErrorCode.NO_AUTH;
-        }
-        ErrorCode watched = context.watch(request.watch() && (stat != null || !withData), path, WatcherType.DATA);
-        if (watched != ErrorCode.OK || stat == null) {
-            return watched == ErrorCode.OK ? ErrorCode.NO_NODE : watched;
-        }
-        if (withData) {
-            reply.writeBuffer(earlier.data());
-        }
-        reply.writeStat(stat);
-        return ErrorCode.OK;
+    /** Returns the context of a read that sees the state at {@link #zxid}. Its watches then get all later changes. */
+    public ReadContext context(ReadContext current, TreeReader earlier) {
+        return new ReadContext(
+                current.tree(),
+                earlier,
+                current.childLists(),
+                watches,
+                current.access(),
+                current.caller(),
+                current.limits(),
+                current.check());
     }
 
     /** Copies the remaining watches to the server's table. Returns false if they exceed a watch limit. */

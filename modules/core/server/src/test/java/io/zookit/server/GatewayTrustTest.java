@@ -94,7 +94,7 @@ class GatewayTrustTest {
     }
 
     private static ConnectResponse accepted(RawClient client) {
-        JuteReader response = JuteReader.of(client.readFrame());
+        JuteReader response = JuteReader.of(client.readAfterHeartbeats());
         assertEquals(0, response.readInt());
         return new ConnectResponse(response.readInt(), response.readLong(), response.readBuffer(), false);
     }

@@ -72,7 +72,7 @@ class MoveBeforeLoginTest {
         }
         RawClient relay = RawClient.connect(ensemble.address(ensemble.leader()));
         relay.sendBytes(frame.toByteArray());
-        assertEquals(0, JuteReader.of(relay.readFrame()).readInt());
+        assertEquals(0, JuteReader.of(relay.readAfterHeartbeats()).readInt());
         return relay;
     }
 

@@ -5,6 +5,7 @@ import io.zookit.model.OpCode;
 import io.zookit.wire.ConnectResponse;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -167,6 +168,14 @@ final class RawClient implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** Reads the response to a relay's connect request, after the heartbeats that may precede it. */
+    byte[] readAfterHeartbeats() {
+        byte[] frame = readFrame();
+        boolean isHeartbeat = JuteReader.of(frame).readInt() == Xid.RELAY_NOTICE
+                && RelayNotice.read(JuteReader.of(frame)).kind() == RelayNotice.Kind.HEARTBEAT;
+        return isHeartbeat ? readAfterHeartbeats() : frame;
     }
 
     void sendBytes(byte[] bytes) {

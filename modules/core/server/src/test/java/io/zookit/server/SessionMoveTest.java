@@ -65,7 +65,7 @@ class SessionMoveTest {
         relay = connect(firstPlace);
         session = relay.handshake(RelayConnect.ABILITY, 0, TIMEOUT_MILLIS, 0, new byte[16]);
         RelayNotice first = notice(relay);
-        assertEquals(RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS, first.flags());
+        assertEquals(RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS | RelayNotice.REPLAYS_ALL_READS, first.flags());
         cursor = first.zxid();
     }
 
@@ -146,7 +146,8 @@ class SessionMoveTest {
         assertEquals("/token", eventPath(next()));
         assertEquals(0, next().error());
         assertEquals(
-                RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS, notice(relay).flags());
+                RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS | RelayNotice.REPLAYS_ALL_READS,
+                notice(relay).flags());
     }
 
     @Test
@@ -267,7 +268,7 @@ class SessionMoveTest {
 
     private void move(int place, int number) {
         relay = attempt(place, number);
-        JuteReader response = JuteReader.of(relay.readFrame());
+        JuteReader response = JuteReader.of(relay.readAfterHeartbeats());
         assertEquals(protocolVersion, response.readInt());
         assertEquals(TIMEOUT_MILLIS, response.readInt());
         assertEquals(cursor, notice(relay).zxid());

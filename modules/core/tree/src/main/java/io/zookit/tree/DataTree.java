@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe; only one thread at a time may use a tree.
  */
-public final class DataTree {
+public final class DataTree implements TreeReader {
     private static final byte[] NO_BYTES = new byte[0];
 
     /** The memory for earlier versions, as a multiple of that for recent changes. */
@@ -73,7 +73,7 @@ public final class DataTree {
         return options;
     }
 
-    /** Returns the znode at a path, or {@code null} if it does not exist or the path is invalid. */
+    @Override
     public @Nullable Znode find(String path) {
         return znodes.find(path, path.length());
     }
@@ -111,6 +111,7 @@ public final class DataTree {
     /**
      * Returns the number of descendants of a znode, or -1 if it does not exist. Does not traverse the subtree.
      */
+    @Override
     public int descendantCount(String path) {
         Znode node = find(path);
         return node == null ? -1 : node.subtreeCount() - 1;
@@ -165,6 +166,7 @@ public final class DataTree {
     }
 
     /** Returns the paths of a session's ephemeral znodes, in the order they were created or loaded. Valid until the next transaction. */
+    @Override
     public Collection<String> ephemerals(long sessionId) {
         return znodes.owners.ephemerals(sessionId);
     }

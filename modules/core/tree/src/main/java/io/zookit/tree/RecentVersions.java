@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,12 @@ public final class RecentVersions {
      * @param heapBytes the estimated memory of this object
      */
     public record Version(
-            long zxid, String path, @Nullable Stat stat, byte @Nullable [] data, List<Acl> acl, long heapBytes) {}
+            long zxid, String path, @Nullable Stat stat, byte @Nullable [] data, List<Acl> acl, long heapBytes) {
+        /** Returns this state as a znode with the given children, or {@code null} if it did not exist. */
+        public @Nullable Znode toZnode(Supplier<List<String>> children) {
+            return stat == null ? null : new EarlierZnode(this, stat, children);
+        }
+    }
 
     private final long bytesMax;
     private final Deque<Version> versions = new ArrayDeque<>(0);
@@ -85,6 +91,11 @@ public final class RecentVersions {
                     : found;
         }
         return found;
+    }
+
+    /** Returns all versions, newest first. Valid until the next transaction. */
+    public Iterator<Version> newestFirst() {
+        return versions.descendingIterator();
     }
 
     /** Returns the estimated heap in use. */

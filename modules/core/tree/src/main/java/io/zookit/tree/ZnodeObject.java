@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * and data. Only large data has a separate array, namely the array in which the data arrived, so large data is never
  * copied. It remains the same object until the znode is deleted.
  */
-final class ZnodeObject extends Znode {
+sealed class ZnodeObject extends Znode permits EarlierZnode {
     private static final byte[] NO_BYTES = new byte[0];
     private static final int HAS_DATA = 1;
     private static final int EPHEMERAL = 2;

@@ -46,6 +46,9 @@ final class ConnectionState {
 
     private boolean restoringToken;
     private long cursor;
+    /** The cursor in the latest attempt to move. */
+    private long requestedCursor;
+
     private int flags;
     private long bytes;
     private byte[] ticket = new byte[0];
@@ -184,12 +187,24 @@ final class ConnectionState {
         return firedByRestore.isEmpty() ? null : "a setWatches request is partly complete";
     }
 
+    /** Returns whether a move that has been requested remains possible after a frame from the member, which may be a notice. */
+    boolean staysMovable(@Nullable RelayNotice notice) {
+        if (notice == null) {
+            Request oldest = requests.oldest();
+            return oldest == null || !oldest.restoresWatches();
+        }
+        return (notice.kind() == RelayNotice.Kind.HEARTBEAT || notice.kind() == RelayNotice.Kind.TICKET)
+                && ((notice.flags() ^ flags) & ~RelayNotice.UNCONFIRMED) == 0;
+    }
+
     /** Returns which requests may be in flight ahead of a write. */
     RequestQueue.Overlap overlap() {
         if (pinned != null) {
             return RequestQueue.Overlap.ANY;
+        } else if ((flags & RelayNotice.REPLAYS_ALL_READS) != 0) {
+            return RequestQueue.Overlap.ALL_READS;
         }
-        return memberReplaysReads() ? RequestQueue.Overlap.REPEATABLE_READS : RequestQueue.Overlap.WRITES;
+        return memberReplaysReads() ? RequestQueue.Overlap.DATA_READS : RequestQueue.Overlap.WRITES;
     }
 
     boolean memberReplaysReads() {
@@ -198,6 +213,7 @@ final class ConnectionState {
 
     /** @param optional whether the old connection remains usable after a refusal */
     RelayConnect.Move condition(int attempt, boolean optional) {
+        requestedCursor = cursor;
         List<Request> reads = requests.readsBeforeWrites();
         int moveFlags = flags
                 | (optional ? RelayConnect.Move.OPTIONAL : 0)
@@ -216,8 +232,11 @@ final class ConnectionState {
             member.accept(token);
         }
         restoring.forEach(body -> member.accept(Request.authPacket(body)));
+        if (cursor > requestedCursor) {
+            member.accept(watches.setWatches(Xid.RELAY_WATCHES, cursor, List.of()));
+        }
         watches.restore(member);
-        requests.resend(watches.setWatches(Xid.RELAY_RESUME, List.of()), member);
+        requests.resend(watches.setWatches(Xid.RELAY_RESUME, 0, List.of()), member);
     }
 
     /** Returns whether a response belongs to an auth packet of {@link #replay}. */

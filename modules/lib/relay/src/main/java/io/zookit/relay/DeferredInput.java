@@ -2,7 +2,7 @@ package io.zookit.relay;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
  * What a member has done while a candidate decides on a move. The candidate replays from an earlier position, so this is discarded if the move
@@ -22,11 +22,17 @@ final class DeferredInput {
         return bytes <= BYTES_MAX;
     }
 
-    /** Removes the oldest frame, if there is one. */
-    byte @Nullable [] poll() {
-        byte[] frame = frames.poll();
-        bytes -= frame == null ? 0 : Frames.heapBytes(frame);
-        return frame;
+    /** Removes and returns all frames, oldest first. */
+    List<byte[]> takeFrames() {
+        List<byte[]> taken = List.copyOf(frames);
+        frames.clear();
+        bytes = 0;
+        return taken;
+    }
+
+    /** Returns whether the member has neither sent a frame nor closed the connection. */
+    boolean isEmpty() {
+        return frames.isEmpty() && !closed;
     }
 
     /** Records that the member has closed the connection. */

@@ -22,7 +22,7 @@ final class MemberSearch<M> {
         /** Waiting for the next attempt. */
         BACKOFF,
         CONNECTING,
-        /** Waiting for the candidate's decision. The member's frames are deferred, so that the cursor stays where it is. */
+        /** Waiting for the candidate's decision. Until the candidate is confirmed, the member's frames are deferred, so that the cursor stays. */
         HANDSHAKING
     }
 
@@ -35,6 +35,9 @@ final class MemberSearch<M> {
     private @Nullable M candidate;
     private Step step = Step.NONE;
     private long stepDeadline = NEVER;
+
+    /** Whether the candidate has sent a heartbeat. Its move may take effect whatever the relay does, and it allows a later cursor. */
+    private boolean confirmed;
 
     /** When a handshake is abandoned because the member responds again. */
     private long recoveryDeadline = NEVER;
@@ -100,6 +103,18 @@ final class MemberSearch<M> {
         effects.sendToCandidate(frame);
     }
 
+    /** Handles a heartbeat of the candidate. The attempt lasts for as long as they arrive. */
+    void confirm(long now) {
+        confirmed = true;
+        stepDeadline = Math.max(stepDeadline, now + move().attemptTimeoutMillis());
+        recoveryDeadline = NEVER;
+        holdDeadline = NEVER;
+    }
+
+    boolean isConfirmed() {
+        return confirmed;
+    }
+
     /** Schedules the next attempt after a failed one. */
     void backOff(MoveCause reason, long now) {
         enter(Step.BACKOFF, now + move().failed(reason));
@@ -113,7 +128,7 @@ final class MemberSearch<M> {
 
     /** Shortens a handshake that is no longer needed. It does not end at once, because the candidate may have taken the session already. */
     void memberRecovered(long now) {
-        recoveryDeadline = Math.min(recoveryDeadline, now + options.heartbeatMillis());
+        recoveryDeadline = confirmed ? NEVER : Math.min(recoveryDeadline, now + options.heartbeatMillis());
     }
 
     /** Removes the deadlines at which the session would return to its member. */
@@ -135,6 +150,7 @@ final class MemberSearch<M> {
     private void enter(Step next, long deadline) {
         step = next;
         stepDeadline = deadline;
+        confirmed = false;
         recoveryDeadline = NEVER;
     }
 

@@ -61,7 +61,7 @@ final class Move<M> {
         return !refusing.isEmpty();
     }
 
-    /** Grows with each timeout, because a move waits for the disks of a quorum. */
+    /** The time without a frame from a candidate. It grows with each timeout, because some members send no heartbeats while they wait for disks. */
     long attemptTimeoutMillis() {
         return options.silenceMillis() * (1L + timeouts);
     }

@@ -2,8 +2,10 @@ package io.zookit.relay;
 
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
+import io.zookit.relay.RequestQueue.Overlap;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
@@ -14,8 +16,9 @@ import java.util.Arrays;
  * A request that has no response yet.
  *
  * @param isToken whether the relay sends it on the client's behalf; the client does not get the response
+ * @param overlap the least that must be allowed for a write to be sent while this request is in flight
  */
-record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken) {
+record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken, Overlap overlap) {
     // The opcodes of ClickHouse Keeper.
     static final int FILTERED_LIST = 500;
     static final int CHECK_NOT_EXISTS = 501;
@@ -52,7 +55,8 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         if (xid == Xid.NOTIFICATION || (xid <= Xid.RELAY_NOTICE && xid >= Xid.RELAY_RESUME)) {
             throw new WireFormatException("a request has the reserved xid " + xid);
         }
-        return new Request(frame, xid, opcode, kindOf(opcode), now, false);
+        Kind kind = kindOf(opcode);
+        return new Request(frame, xid, opcode, kind, now, false, overlapOf(frame, opcode, kind));
     }
 
     /** Returns a ping of the relay itself, whose response the client does not get. */
@@ -62,12 +66,12 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
                 .putInt(Xid.PING)
                 .putInt(OpCode.PING.code())
                 .array();
-        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now, false);
+        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now, false, Overlap.WRITES);
     }
 
     /** Returns an auth packet of the relay itself. */
     static Request token(byte[] body, long now) {
-        return new Request(authPacket(body), Xid.AUTH, OpCode.AUTH.code(), Kind.AUTH, now, true);
+        return new Request(authPacket(body), Xid.AUTH, OpCode.AUTH.code(), Kind.AUTH, now, true, Overlap.ANY);
     }
 
     static byte[] authPacket(byte[] body) {
@@ -138,18 +142,38 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         return kind == Kind.AUTH || kind == Kind.SASL;
     }
 
-    /** Returns whether a member can serve this request again with the state before a later write. */
-    boolean isRepeatableRead() {
-        int pathStart = 4 * Integer.BYTES;
-        int pathEnd = Math.min(frame.length, pathStart + SERVER_PATH.length);
-        return (is(OpCode.GET_DATA) || is(OpCode.EXISTS))
-                && frame.length > pathStart
-                && !Arrays.equals(frame, pathStart, pathEnd, SERVER_PATH, 0, SERVER_PATH.length);
+    private static Overlap overlapOf(byte[] frame, int opcode, Kind kind) {
+        if (kind != Kind.READ) {
+            return kind == Kind.WRITE || kind == Kind.PING ? Overlap.WRITES : Overlap.ANY;
+        }
+        OpCode standard = OpCode.ofCode(opcode);
+        boolean repeatable = standard == null ? opcode != ChangesRequest.NUMBER : RelayConnect.isRepeatable(standard);
+        if (!repeatable || hasServerPath(frame)) {
+            return Overlap.ANY;
+        }
+        return standard == OpCode.GET_DATA || standard == OpCode.EXISTS ? Overlap.DATA_READS : Overlap.ALL_READS;
+    }
+
+    /** Searches for a string that starts with the server's path, so that the parts of a multiRead need not be decoded. */
+    private static boolean hasServerPath(byte[] frame) {
+        for (int start = 4 * Integer.BYTES; start + SERVER_PATH.length <= frame.length; start++) {
+            if (frame[start] == '/'
+                    && Arrays.equals(frame, start, start + SERVER_PATH.length, SERVER_PATH, 0, SERVER_PATH.length)) {
+                int length = ByteBuffer.wrap(frame).getInt(start - Integer.BYTES);
+                if (length >= SERVER_PATH.length && length <= frame.length - start) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns whether a repeatable read may set a watch. */
     boolean setsWatch() {
-        return frame[frame.length - 1] != 0;
+        if (overlap == Overlap.DATA_READS || is(OpCode.GET_CHILDREN) || is(OpCode.GET_CHILDREN2)) {
+            return frame[frame.length - 1] != 0;
+        }
+        return is(OpCode.ADD_WATCH) || is(OpCode.MULTI_READ) || OpCode.ofCode(opcode) == null;
     }
 
     boolean restoresWatches() {

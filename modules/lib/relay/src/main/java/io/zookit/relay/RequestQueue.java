@@ -22,8 +22,10 @@ final class RequestQueue {
     /** The requests that may be in flight when a write is sent. */
     enum Overlap {
         WRITES,
-        /** Writes, and {@linkplain Request#isRepeatableRead repeatable reads}. */
-        REPEATABLE_READS,
+        /** Also getData and exists. */
+        DATA_READS,
+        /** Also every other read that a member can serve with the state before a later write. */
+        ALL_READS,
         /** Any, because the session will not move. */
         ANY
     }
@@ -36,9 +38,10 @@ final class RequestQueue {
     /** The latest activity of the client that has been passed on. */
     private long reportedMillis = Long.MIN_VALUE;
 
-    // The numbers of requests in flight, and the latest write among them.
+    // The numbers of requests in flight by their overlap, and the latest write among them.
     private int writes;
-    private int repeatableReads;
+    private int dataReads;
+    private int otherReads;
     private int lastWriteCxid;
 
     /** Adds a request. As on a member, a ping overtakes requests that have waited for an eighth of the session timeout. */
@@ -66,11 +69,17 @@ final class RequestQueue {
         }
     }
 
-    /** Returns the next request that may be sent, which is then in flight, or {@code null}. */
+    /**
+     * Returns the next request that may be sent, which is then in flight, or {@code null}.
+     *
+     * @param readsOnly whether only a read or a ping may be sent
+     */
     @Nullable
-    Request nextToSend(Overlap overlap) {
+    Request nextToSend(Overlap overlap, boolean readsOnly) {
         Request next = held.peek();
-        if (next == null || !maySend(next, overlap)) {
+        if (next == null
+                || (readsOnly && next.kind() != Kind.READ && next.kind() != Kind.PING)
+                || !maySend(next, overlap)) {
             return null;
         }
         (next.kind() == Kind.PING ? pings : inFlight).add(held.remove());
@@ -82,7 +91,8 @@ final class RequestQueue {
 
     private void count(Request request, int change) {
         writes += request.kind() == Kind.WRITE ? change : 0;
-        repeatableReads += request.isRepeatableRead() ? change : 0;
+        dataReads += request.overlap() == Overlap.DATA_READS ? change : 0;
+        otherReads += request.overlap() == Overlap.ALL_READS ? change : 0;
     }
 
     private boolean maySend(Request next, Overlap overlap) {
@@ -98,8 +108,9 @@ final class RequestQueue {
             return true;
         }
         // A resent read must not see a later write, and a cxid must identify one write.
-        boolean repeats = overlap == Overlap.REPEATABLE_READS && repeatableReads <= READS_BEFORE_A_WRITE_MAX;
-        return inFlight.size() == writes + (repeats ? repeatableReads : 0)
+        int repeatable = (overlap == Overlap.WRITES ? 0 : dataReads) + (overlap == Overlap.ALL_READS ? otherReads : 0);
+        return inFlight.size() == writes + repeatable
+                && repeatable <= READS_BEFORE_A_WRITE_MAX
                 && (writes == 0 || RelayConnect.cxid(next.xid()) > lastWriteCxid);
     }
 

@@ -122,10 +122,10 @@ public final class SessionRelay<M> {
         }
     }
 
-    /** Reports that the caller is not reading a request that the client has sent. As on a member, the session does not expire meanwhile. */
-    public void clientWaiting(long now) {
+    /** Renews the session for a client that has sent bytes or read output, but whose pings cannot arrive. */
+    public void clientActive(long now) {
+        lastClientMillis = now;
         if (isServing()) {
-            lastClientMillis = now;
             stream.requests().keepAlive(now, handshake().timeoutMillis());
             sendRequests();
         }
@@ -151,9 +151,17 @@ public final class SessionRelay<M> {
     }
 
     private void sendRequests() {
-        if (hasMember() && !search.holdsRequests()) {
-            stream.sendRequests();
+        if (usesMemberDuringMove()) {
+            // The leader would reject a write, because it follows the move.
+            stream.sendRequests(true);
+        } else if (hasMember() && !search.holdsRequests()) {
+            stream.sendRequests(false);
         }
+    }
+
+    /** Returns whether the member still serves reads while the candidate waits for the disks of a quorum. */
+    private boolean usesMemberDuringMove() {
+        return search.isConfirmed() && phase == Phase.SERVING && deferred.isEmpty();
     }
 
     // ---- the member
@@ -173,7 +181,8 @@ public final class SessionRelay<M> {
             } else if (notice.has(RelayNotice.UNCONFIRMED)) {
                 unconfirmedMillis = now;
             }
-            if (search.is(Step.HANDSHAKING)) {
+            if (search.is(Step.HANDSHAKING)
+                    && !(usesMemberDuringMove() && stream.state().staysMovable(notice))) {
                 defer(frame, now);
             } else if (notice != null) {
                 memberNotice(notice, now);
@@ -367,9 +376,7 @@ public final class SessionRelay<M> {
 
     private @Nullable String obstacle(long now) {
         // A move restarts the session timeout. A client gives up after two thirds of it without a response.
-        long idleMillis =
-                now - (stream.requests().bytes() == 0 ? lastClientMillis : Math.max(lastClientMillis, lastLifeMillis));
-        return idleMillis > handshake().timeoutMillis() * 3L / 4
+        return now - lastClientMillis > handshake().timeoutMillis() * 3L / 4
                 ? "the client has stopped sending pings"
                 : stream.obstacle(handshake().attempts());
     }
@@ -408,7 +415,17 @@ public final class SessionRelay<M> {
         } else if (leave) {
             move().refused(search.candidate(), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
             attemptFailed(MoveCause.REFUSED, now);
+        } else {
+            search.confirm(now);
+            if (phase == Phase.SERVING && !deferred.isClosed()) {
+                handleDeferredFrames(now);
+                sendRequests();
+            }
         }
+    }
+
+    private void handleDeferredFrames(long now) {
+        deferred.takeFrames().forEach(frame -> memberFrame(frame, now));
     }
 
     private void connectResponse(byte[] frame, JuteReader response, long now) {
@@ -426,6 +443,8 @@ public final class SessionRelay<M> {
             stay();
         } else if (!handshake().matches(timeoutMillis, password)) {
             close(CloseCause.NOT_MOVABLE, "the member grants a shorter session timeout or another password");
+        } else if (stream.state().obstacle() != null) {
+            close(CloseCause.NOT_MOVABLE, "the session has become unmovable during its move");
         } else {
             promote(Phase.REPLAYING, now);
             stream.replay();
@@ -471,14 +490,15 @@ public final class SessionRelay<M> {
         expectsClose |= search.is(Step.HANDSHAKING)
                 && reason != MoveCause.REFUSED
                 && !stream.state().memberReplaysReads();
+        boolean recovered = usesMemberDuringMove()
+                && move().cause() == MoveCause.UNRESPONSIVE
+                && now - lastLifeMillis < options.silenceMillis();
         search.backOff(reason, now);
-        if (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED) {
+        if (recovered || (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED)) {
             stay();
         }
         boolean closed = deferred.takeClosed();
-        for (byte[] frame = deferred.poll(); frame != null; frame = deferred.poll()) {
-            memberFrame(frame, now);
-        }
+        handleDeferredFrames(now);
         if (closed) {
             memberClosed(now);
         }
@@ -559,6 +579,11 @@ public final class SessionRelay<M> {
     /** Returns the session id, or 0 until a member has accepted the session. */
     public long sessionId() {
         return handshake == null ? 0 : handshake.sessionId();
+    }
+
+    /** Returns the session timeout, which is the requested one until a member has accepted the session. */
+    public int timeoutMillis() {
+        return handshake().timeoutMillis();
     }
 
     /** Returns whether a member serves the session, and has no replay to finish. */

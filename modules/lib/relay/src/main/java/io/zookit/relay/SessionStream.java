@@ -50,10 +50,10 @@ final class SessionStream {
         passesRenewalKeys = passes;
     }
 
-    /** Sends the requests that may be in flight together. */
-    void sendRequests() {
+    /** Sends the requests that may be in flight together. With {@code readsOnly}, stops at anything but a read or a ping. */
+    void sendRequests(boolean readsOnly) {
         Request next;
-        while ((next = requests.nextToSend(state.overlap())) != null) {
+        while ((next = requests.nextToSend(state.overlap(), readsOnly)) != null) {
             state.sent(next);
             effects.sendToMember(next.frame());
         }

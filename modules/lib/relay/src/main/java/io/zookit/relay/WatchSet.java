@@ -71,7 +71,7 @@ final class WatchSet {
             batch.add(path);
             batchBytes += heapBytes(path);
             if (--left == 0 || batchBytes >= BATCH_BYTES) {
-                member.accept(setWatches(Xid.RELAY_WATCHES, batch));
+                member.accept(setWatches(Xid.RELAY_WATCHES, 0, batch));
                 batch.clear();
                 batchBytes = 0;
             }
@@ -79,12 +79,12 @@ final class WatchSet {
     }
 
     /** Returns a setWatches2 request for some paths. Its list of exist watches is empty, because the replay treats them as data watches. */
-    byte[] setWatches(int xid, List<String> paths) {
+    byte[] setWatches(int xid, long zxid, List<String> paths) {
         JuteWriter writer = new JuteWriter(64);
         int frame = writer.beginFrame();
         writer.writeInt(xid);
         writer.writeInt(OpCode.SET_WATCHES2.code());
-        writer.writeLong(0);
+        writer.writeLong(zxid);
         for (int kind : new int[] {DATA, 0, CHILD, PERSISTENT, RECURSIVE}) {
             writer.writeStrings(paths.stream().filter(path -> has(path, kind)).toList());
         }

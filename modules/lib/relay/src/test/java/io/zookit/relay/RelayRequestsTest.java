@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.RetainedCredentials;
@@ -14,6 +15,7 @@ import io.zookit.wire.Xid;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which requests the relay sends together, and what their responses mean for the session. */
@@ -83,10 +85,52 @@ class RelayRequestsTest extends RelayFixture {
         assertFalse(relay.hasHeldRequests());
     }
 
-    @Test
-    void aWriteWaitsBehindAReadWithoutAPath() {
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "GET_CHILDREN",
+                "GET_CHILDREN2",
+                "GET_ACL",
+                "GET_EPHEMERALS",
+                "GET_ALL_CHILDREN_NUMBER",
+                "MULTI_READ",
+                "SYNC",
+                "WHO_AM_I",
+                "ADD_WATCH",
+                "CHECK_WATCHES",
+                "REMOVE_WATCHES"
+            })
+    void aWriteFollowsAnyReadIfTheMemberCanRepeatIt(OpCode read) {
         replayReads();
-        client(1, OpCode.GET_DATA);
+        client(1, read, "/app/zookeeper", false);
+        client(2, OpCode.SET_DATA);
+        assertXids(toMember, 1);
+
+        flags |= RelayNotice.REPLAYS_ALL_READS;
+        notice(Kind.HEARTBEAT, 10);
+        client(3, OpCode.SET_DATA);
+
+        assertXids(toMember, 2, 3);
+        assertTrue(crash().move().has(RelayConnect.Move.READS_BEFORE_WRITES));
+    }
+
+    @Test
+    void aWriteWaitsBehindAMultiReadOfTheServersOwnZnodes() {
+        flags |= RelayNotice.REPLAYS_ALL_READS;
+        replayReads();
+        client(
+                1,
+                OpCode.MULTI_READ,
+                OpCode.GET_DATA,
+                false,
+                -1,
+                "/a",
+                false,
+                OpCode.GET_DATA,
+                false,
+                -1,
+                "/zookeeper/config",
+                false);
         client(2, OpCode.SET_DATA);
         assertXids(toMember, 1);
     }
@@ -138,15 +182,15 @@ class RelayRequestsTest extends RelayFixture {
     }
 
     @Test
-    void aClientWhoseRequestIsNotReadIsKeptAliveOnlyWhileAMemberServes() {
+    void anActiveClientIsKeptAliveOnlyWhileAMemberServes() {
         now = TIMEOUT - 1;
-        relay.clientWaiting(now);
+        relay.clientActive(now);
         assertXids(toMember, Xid.PING);
         member(Xid.PING, 10L, 0);
         assertXids(toClient);
 
         crash();
-        relay.clientWaiting(now + TIMEOUT);
+        relay.clientActive(now + TIMEOUT);
         assertXids(toMember, Xid.RELAY_RESUME);
     }
 

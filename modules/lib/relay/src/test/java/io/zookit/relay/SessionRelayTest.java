@@ -413,6 +413,14 @@ class SessionRelayTest extends RelayFixture {
     }
 
     @Test
+    void aPendingRequestIsNoEvidenceOfALiveClient() {
+        client(1, OpCode.SYNC);
+        now = TIMEOUT - 1;
+        notice(Kind.HEARTBEAT, 10);
+        assertNotMoved();
+    }
+
+    @Test
     void doesNotMoveAfterAnUnknownOperation() {
         client(1, 777);
         notice(Kind.LEAVE, 0);

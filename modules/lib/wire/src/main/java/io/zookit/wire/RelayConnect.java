@@ -1,5 +1,6 @@
 package io.zookit.wire;
 
+import io.zookit.model.OpCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,26 @@ public record RelayConnect(
     /** Returns the cxid under which a relay's write is logged. The writes in flight must have different values. */
     public static int cxid(int xid) {
         return CXID_MARK | (xid & CXID_MASK);
+    }
+
+    /** Returns whether a member with {@link RelayNotice#REPLAYS_ALL_READS} can serve a read with the state before a later write. */
+    public static boolean isRepeatable(OpCode read) {
+        return switch (read) {
+            case EXISTS,
+                    GET_DATA,
+                    GET_ACL,
+                    GET_CHILDREN,
+                    GET_CHILDREN2,
+                    GET_EPHEMERALS,
+                    GET_ALL_CHILDREN_NUMBER,
+                    MULTI_READ,
+                    SYNC,
+                    WHO_AM_I,
+                    ADD_WATCH,
+                    CHECK_WATCHES,
+                    REMOVE_WATCHES -> true;
+            default -> false;
+        };
     }
 
     /** Returns whether a connect request is the start of this frame, whose remainder {@link #read} reads. */

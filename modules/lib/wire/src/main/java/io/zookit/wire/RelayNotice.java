@@ -28,9 +28,15 @@ public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
     /** The flag of a LEAVE that this member would also send for any later attempt from the same cursor. */
     public static final int PERMANENT = 16;
 
+    /** Extends {@link #REPLAYS_READS} to each {@linkplain RelayConnect#isRepeatable repeatable} read, and to those of protocol extensions. */
+    public static final int REPLAYS_ALL_READS = 32;
+
     /** The type of a notice. */
     public enum Kind {
-        /** The member is running. A relay treats unknown types like this one. */
+        /**
+         * The member is running. Before the connect response, it is also working on the connect request, and allows a later cursor for the replay. A
+         * relay treats unknown types like this one.
+         */
         HEARTBEAT(0),
         /** The member is about to close the connection, and the relay should use another member. */
         LEAVE(1),

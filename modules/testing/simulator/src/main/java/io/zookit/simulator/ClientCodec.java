@@ -104,6 +104,8 @@ public final class ClientCodec {
         } else if (operation instanceof ClientOperation.Exists exists) {
             writer.writeString(exists.path());
             writer.writeBoolean(true);
+        } else if (operation instanceof ClientOperation.EncodedRead read) {
+            writer.writeRaw(read.body(), 0, read.body().length);
         } else if (operation instanceof ClientOperation.Sync) {
             writer.writeString("/");
         } else if (operation instanceof ClientOperation.Reconfigure reconfigure) {

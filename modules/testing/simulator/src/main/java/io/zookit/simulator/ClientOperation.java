@@ -29,6 +29,9 @@ public sealed interface ClientOperation {
     /** Reads many znodes in one large response. */
     record ReadAll(List<String> paths) implements ClientOperation {}
 
+    /** Any read, with its encoded body. Its response is not decoded. */
+    record EncodedRead(OpCode code, byte[] body) implements ClientOperation {}
+
     /** Makes later reads see all writes that completed before it. */
     record Sync() implements ClientOperation {}
 
@@ -50,7 +53,7 @@ public sealed interface ClientOperation {
 
     /** Returns whether the operation reads a znode. */
     default boolean isRead() {
-        return this instanceof Read || this instanceof Exists || this instanceof ReadAll;
+        return this instanceof Read || this instanceof Exists || this instanceof ReadAll || this instanceof EncodedRead;
     }
 
     /** Returns the opcode with which the operation is forwarded. */
@@ -73,6 +76,8 @@ public sealed interface ClientOperation {
             return OpCode.EXISTS;
         } else if (this instanceof ReadAll) {
             return OpCode.MULTI_READ;
+        } else if (this instanceof EncodedRead read) {
+            return read.code();
         } else if (this instanceof Sync) {
             return OpCode.SYNC;
         } else if (this instanceof Reconfigure) {

@@ -15,6 +15,9 @@ final class TwinClient {
     private static final long TICK_MICROS = 100_000;
     private static final int CLIENT = 81;
 
+    /** The pairs of a read and a write that are in flight while the throughput is measured. */
+    private static final int MIXED_PAIRS = 4;
+
     /** What a client does besides pings. Each batch has a watched read before each write. */
     enum Load {
         IDLE(0, 0, 0),
@@ -48,6 +51,12 @@ final class TwinClient {
     private boolean lostConnection;
     private boolean lostSession;
     private boolean stopped;
+    private boolean frozen;
+
+    /** The read that alternates with writes in place of the load, or {@code null}. */
+    private @Nullable ClientOperation mixedRead;
+
+    private int responses;
 
     /** Creates a client that starts to connect to the member with the index {@code first}. */
     TwinClient(World world, int machine, List<SimulatedServer> members, int first, Load load, boolean viaGateway) {
@@ -57,7 +66,7 @@ final class TwinClient {
         this.nextMember = first;
         this.load = load;
         this.viaGateway = viaGateway;
-        world.again(() -> TICK_MICROS, () -> stopped || lostSession, this::tick);
+        world.again(() -> TICK_MICROS, () -> stopped || frozen || lostSession, this::tick);
     }
 
     private final class Line implements Endpoint<ClientFrame> {
@@ -81,13 +90,24 @@ final class TwinClient {
             send(new ClientFrame.Request(++lastXid, operation));
         }
 
+        void sendMixed() {
+            while (mixedRead != null && pending + 2 <= 2 * MIXED_PAIRS) {
+                request(mixedRead);
+                request(new ClientOperation.SetData("/", "x", -1));
+            }
+        }
+
         @Override
         public void received(ClientFrame frame) {
             receivedMicros = world.agenda.nowMicros();
-            if (frame instanceof ClientFrame.Connected response) {
+            if (frozen) {
+                return;
+            } else if (frame instanceof ClientFrame.Connected response) {
                 connected(this, response.sessionId());
             } else if (frame instanceof ClientFrame.Reply reply) {
                 pending--;
+                responses++;
+                sendMixed();
                 lastZxid = Math.max(lastZxid, reply.zxid());
                 if (reply.error() == ErrorCode.OK) {
                     servedMicros = receivedMicros;
@@ -161,6 +181,30 @@ final class TwinClient {
             current.request(new ClientOperation.Create("/twin-", "", true, true));
         }
         sessionId = id;
+    }
+
+    /** Alternates a read with writes from now on, or returns to the load for {@code null}. */
+    void mix(@Nullable ClientOperation read) {
+        mixedRead = read;
+        if (line != null && line.connected) {
+            line.sendMixed();
+        }
+    }
+
+    /** Sends a last batch of requests, and then neither sends nor handles anything. The connection stays open. */
+    void freeze() {
+        mix(new ClientOperation.Sync());
+        frozen = true;
+    }
+
+    /** Returns the number of responses so far. */
+    int responses() {
+        return responses;
+    }
+
+    /** Returns whether all running servers have closed the session. */
+    boolean isExpired() {
+        return members.stream().noneMatch(member -> member.sessions().contains(sessionId));
     }
 
     /** Disconnects permanently without closing the session. */

@@ -11,13 +11,20 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Checks that a gateway is no worse than a direct connection (invariant L23). Each member starts with a gateway client and its direct twin, which
- * have the same load and timeout, and then one outage or a series of random faults happens.
+ * Checks that a gateway is no worse than a direct connection (invariant L23), and keeps no frozen client alive. Each member starts with a gateway
+ * client and its direct twin, which have the same load and timeout, and then one outage or a series of random faults happens.
  */
 final class TwinScenario {
     static final long FIRST_SEED = 450_000_000;
 
     private static final long TIMEOUT_MICROS = 1_000L * TwinClient.TIMEOUT_MILLIS;
+
+    /** Covers the rounding of expiry, the delay of renewals and the spread of the latencies. */
+    private static final long EXPIRY_SLACK_MICROS = TIMEOUT_MICROS / 6;
+
+    private static final long SYNC_LIMIT_MICROS = 1_000L * Ensemble.TICK_MILLIS * Ensemble.SYNC_LIMIT_TICKS;
+    private static final long MIXED_FORCE_MICROS = 20_000;
+    private static final int MIXED_RESPONSES = 100;
 
     /** The outages. Even seeds take them in turn, and odd seeds inject random faults. */
     enum Outage {
@@ -26,7 +33,13 @@ final class TwinScenario {
         DISK_STALL,
         CUT_OFF_FROM_PEERS,
         CUT_OFF_FROM_CLIENTS,
-        SLOW_CLIENT_LINKS
+        SLOW_CLIENT_LINKS,
+        /** All disks are slow while members pause, and further twins connect meanwhile. */
+        SLOW_DISKS,
+        /** All clients freeze for good, and a member may pause meanwhile. */
+        FROZEN_CLIENTS,
+        /** No outage: the twins mix each kind of read with writes. */
+        MIXED_READS
     }
 
     private record Twins(TwinClient direct, TwinClient relayed) {}
@@ -59,12 +72,7 @@ final class TwinScenario {
      * @param randomFaults injects the faults of the run for a number of microseconds, and waits until the ensemble has recovered
      */
     void compare(List<SimulatedServer> members, LongConsumer randomFaults) {
-        for (int first = 0; first < members.size(); first++) {
-            TwinClient.Load load = chance.of(List.of(TwinClient.Load.values()));
-            pairs.add(new Twins(
-                    new TwinClient(world, machine, members, first, load, false),
-                    new TwinClient(world, machine, members, first, load, true)));
-        }
+        addPairs(members);
         settle();
         boolean random = world.options.seed() % 2 == 1;
         if (random) {
@@ -73,13 +81,99 @@ final class TwinScenario {
             world.trace(0, "twins under random faults", 0, micros);
             randomFaults.accept(micros);
         } else {
-            runOutage(members);
+            Outage outage = outageOf(world.options);
+            situation = "after " + outage;
+            world.trace(0, "twins " + outage, 0, 0);
+            switch (outage) {
+                case SLOW_DISKS -> slowDisks(members);
+                case MIXED_READS -> compareThroughput(members);
+                case FROZEN_CLIENTS -> {
+                    compareExpiry(members);
+                    clients().forEach(TwinClient::stop);
+                    return;
+                }
+                default -> runOutage(outage, members);
+            }
         }
         // Responses that the faults have delayed do not show that a session is still alive.
         runner.runUntil(() -> false, TIMEOUT_MICROS / 6);
         settle();
         pairs.forEach(twins -> compare(twins.direct(), twins.relayed(), random));
         clients().forEach(TwinClient::stop);
+    }
+
+    /** Returns the outage of an even seed. */
+    static Outage outageOf(SimulationOptions options) {
+        return Outage.values()[(int) (options.seed() / 2 % Outage.values().length)];
+    }
+
+    private void addPairs(List<SimulatedServer> members) {
+        for (int first = 0; first < members.size(); first++) {
+            TwinClient.Load load = chance.of(List.of(TwinClient.Load.values()));
+            pairs.add(new Twins(
+                    new TwinClient(world, machine, members, first, load, false),
+                    new TwinClient(world, machine, members, first, load, true)));
+        }
+    }
+
+    private void slowDisks(List<SimulatedServer> members) {
+        slowForces(members, chance.between(SYNC_LIMIT_MICROS / 4, SYNC_LIMIT_MICROS * 2 / 5));
+        for (int i = 0; i < 3; i++) {
+            process(chance.of(members)).pause(chance.between(SYNC_LIMIT_MICROS / 2, SYNC_LIMIT_MICROS * 3 / 4));
+            runner.runUntil(() -> false, 2 * SYNC_LIMIT_MICROS);
+        }
+        addPairs(members);
+        settle();
+        slowForces(members, 0);
+    }
+
+    private static void slowForces(List<SimulatedServer> members, long micros) {
+        members.forEach(member -> process(member).disk().slowLogForces(micros));
+    }
+
+    /** A session that expires on a direct connection also expires through a gateway. Only a move may delay that, because it restarts the timeout. */
+    private void compareExpiry(List<SimulatedServer> members) {
+        clients().forEach(TwinClient::freeze);
+        if (chance.coin()) {
+            runner.runUntil(() -> false, chance.between(1, TIMEOUT_MICROS * 7 / 8));
+            process(chance.of(members)).pause(chance.between(1, SYNC_LIMIT_MICROS * 3 / 4));
+        }
+        runner.runUntil(() -> pairs.stream().allMatch(twins -> twins.direct().isExpired()), 3 * TIMEOUT_MICROS);
+        pairs.forEach(twins -> require(twins.direct().isExpired(), twins.direct(), "has kept its session"));
+        runner.runUntil(() -> false, EXPIRY_SLACK_MICROS);
+        pairs.stream()
+                .map(Twins::relayed)
+                .forEach(relayed -> require(
+                        relayed.isExpired() || relayed.hasMoved(), relayed, "has kept its session, unlike its twin"));
+        runner.runUntil(() -> clients().allMatch(TwinClient::isExpired), TIMEOUT_MICROS * 3 / 4);
+        clients().forEach(client -> require(client.isExpired(), client, "has kept its session long after its move"));
+    }
+
+    /** Through a gateway, each kind of read mixed with writes reaches 0.8 of the throughput of a direct connection. */
+    private void compareThroughput(List<SimulatedServer> members) {
+        slowForces(members, MIXED_FORCE_MICROS);
+        Twins twins = chance.of(pairs);
+        for (ClientOperation read : TwinReads.ALL) {
+            int directBefore = twins.direct().responses();
+            int relayedBefore = twins.relayed().responses();
+            twins.direct().mix(read);
+            twins.relayed().mix(read);
+            runner.runUntil(() -> twins.direct().responses() - directBefore >= MIXED_RESPONSES, TIMEOUT_MICROS);
+            int direct = twins.direct().responses() - directBefore;
+            int relayed = twins.relayed().responses() - relayedBefore;
+            world.trace(0, "twins: throughput", direct, relayed);
+            require(
+                    relayed * 5 >= direct * 4,
+                    twins.relayed(),
+                    "got " + relayed + " responses with operation " + read.opCode() + ", and its twin " + direct);
+        }
+        twins.direct().mix(null);
+        twins.relayed().mix(null);
+        slowForces(members, 0);
+    }
+
+    private static ServerProcess process(SimulatedServer server) {
+        return Objects.requireNonNull(server.process(), "the server is running");
     }
 
     private void compare(TwinClient direct, TwinClient relayed, boolean random) {
@@ -102,15 +196,13 @@ final class TwinScenario {
         }
     }
 
-    private void runOutage(List<SimulatedServer> members) {
-        Outage outage = Outage.values()[(int) (world.options.seed() / 2 % Outage.values().length)];
+    private void runOutage(Outage outage, List<SimulatedServer> members) {
         boolean ofAll = chance.percent(35);
         List<SimulatedServer> victims = ofAll ? members : List.of(chance.of(members));
         // If no member served until shortly before a timeout, chance would decide which twin is in time.
         long micros = chance.between(1, ofAll ? TIMEOUT_MICROS / 2 : TIMEOUT_MICROS * 5 / 4);
         situation = "after " + outage + " of "
                 + victims.stream().map(SimulatedServer::id).toList() + " for " + micros / 1_000 + " ms";
-        world.trace(0, "twins " + outage, victims.size(), micros);
         victims.forEach(victim -> inject(outage, victim, micros));
         runner.runUntil(() -> false, micros);
         world.network.heal();
@@ -118,7 +210,7 @@ final class TwinScenario {
     }
 
     private void inject(Outage outage, SimulatedServer victim, long micros) {
-        ServerProcess process = Objects.requireNonNull(victim.process(), "the server is running");
+        ServerProcess process = process(victim);
         switch (outage) {
             case CRASH -> victim.crash(CrashMode.KEEPS_ALL);
             case PAUSE -> process.pause(micros);
@@ -129,6 +221,7 @@ final class TwinScenario {
                 world.network.slow(victim.machine(), machine, (int) chance.between(50, 400));
                 world.network.slow(machine, victim.machine(), (int) chance.between(50, 400));
             }
+            default -> throw new IllegalArgumentException(outage + " has no victim");
         }
     }
 

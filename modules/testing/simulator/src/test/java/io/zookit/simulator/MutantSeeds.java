@@ -104,6 +104,9 @@ public final class MutantSeeds {
         if (mutant == Mutant.CLOSED_SESSION_EXPIRES_AT_ONCE || mutant == Mutant.EXPIRY_REPORTED_BEFORE_THE_CLOSE) {
             return SessionCloser.FIRST_SEED;
         }
+        if (mutant == Mutant.RELAY_RENEWS_A_FROZEN_CLIENT || mutant == Mutant.RELAY_SERIALIZES_WRITES_BEHIND_READS) {
+            return TwinScenario.FIRST_SEED;
+        }
         if (AvailabilityMistakes.has(mutant) || mutant == Mutant.SYNC_WITHOUT_A_QUORUM) {
             return Deployment.FIRST_SEED;
         }
@@ -131,7 +134,10 @@ public final class MutantSeeds {
                     CUMULATIVE_ACK_TO_APACHE,
                     REJECTED_REVALIDATION_OVERTAKES -> deployment.isMixed();
             case UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT -> GatewayScenario.hasUntrustedGateway(options);
-            case MOVE_REPLAYS_UNREADABLE_EVENTS -> KeeperScenario.isPartOf(options);
+            case RELAY_RENEWS_A_FROZEN_CLIENT -> hasTwins(options, TwinScenario.Outage.FROZEN_CLIENTS);
+            case RELAY_SERIALIZES_WRITES_BEHIND_READS -> hasTwins(options, TwinScenario.Outage.MIXED_READS);
+            case MOVE_REPLAYS_UNREADABLE_EVENTS, MOVE_REPEATS_A_LISTING_IN_THE_PRESENT ->
+                KeeperScenario.isPartOf(options);
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;
             case LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN, CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE ->
@@ -157,6 +163,10 @@ public final class MutantSeeds {
                         && options.latency().usual() > 500;
             default -> !RecipeMistakes.has(mutant) || RecipeClients.takePartIn(options.seed());
         };
+    }
+
+    private static boolean hasTwins(SimulationOptions options, TwinScenario.Outage outage) {
+        return TwinScenario.isPartOf(options) && options.seed() % 2 == 0 && TwinScenario.outageOf(options) == outage;
     }
 
     static String row(Mutant mutant, Found found) {

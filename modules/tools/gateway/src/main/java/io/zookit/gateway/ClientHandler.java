@@ -32,8 +32,10 @@ final class ClientHandler implements ByteReceiver {
     private final Gateway gateway;
     private final Connection connection;
     private final long openedMillis;
+    private final OutputProgress output = new OutputProgress();
     private @Nullable Upstream upstream;
     private long closedMillis = -1;
+    private int connectionBytes;
     private long bufferedBytes;
     private long retainedBytes;
     private boolean paused;
@@ -44,6 +46,13 @@ final class ClientHandler implements ByteReceiver {
         this.gateway = gateway;
         this.connection = connection;
         this.openedMillis = gateway.nowMillis();
+    }
+
+    /** Charges the connection itself, with the link to its member. Returns false if there is no memory for it. */
+    boolean admit() {
+        int bytes = gateway.options().connectionBytes(connection.peer());
+        connectionBytes = gateway.memory().admitsConnection(bytes) ? bytes : 0;
+        return connectionBytes > 0;
     }
 
     @Override
@@ -154,6 +163,7 @@ final class ClientHandler implements ByteReceiver {
     }
 
     void send(ByteBuffer bytes) {
+        output.sent(bytes.remaining());
         connection.send(bytes);
     }
 
@@ -163,6 +173,10 @@ final class ClientHandler implements ByteReceiver {
 
     boolean isSlow() {
         return connection.pendingBytes() > windowBytes();
+    }
+
+    boolean isStalled() {
+        return !released && output.isStalled();
     }
 
     private int windowBytes() {
@@ -178,14 +192,19 @@ final class ClientHandler implements ByteReceiver {
     void updateFlow() {
         charge();
         gateway.memory().enforceLimits();
-        if (paused && upstream != null && upstream.acceptsRequests(windowBytes())) {
-            paused = false;
-            connection.resumeReading();
-        }
+        resumeReading();
         if (!isSlow()) {
             links().forEach(MemberLink::resumeReading);
         }
         scheduleTick();
+    }
+
+    /** Resumes reading from the client if that is allowed. */
+    void resumeReading() {
+        if (paused && upstream != null && upstream.acceptsRequests(windowBytes())) {
+            paused = false;
+            connection.resumeReading();
+        }
     }
 
     /** Ensures that {@link #tick} runs in time. Call after any event of this client or its links. */
@@ -239,7 +258,14 @@ final class ClientHandler implements ByteReceiver {
 
     void tick(long now) {
         if (upstream != null) {
-            upstream.tick(now);
+            boolean isHeld = paused || upstream.hasHeldRequests();
+            boolean hasRead = output.sample(connection.pendingBytes(), isSlow(), isHeld, now) && !isGone();
+            if (output.isStalled() && output.stuckMillis(now) > upstream.sessionTimeoutMillis()) {
+                // The member's close would not be noticed, because its link is not read.
+                close(GatewayMetrics.SLOW_CLIENT, "it has read none of its responses for a session timeout");
+            } else {
+                upstream.tick(now, hasRead);
+            }
         } else if (now - openedMillis > FIRST_FRAME_MILLIS) {
             close(CloseCause.PROTOCOL_ERROR, "it sent no connect request in time");
         }
@@ -306,6 +332,8 @@ final class ClientHandler implements ByteReceiver {
         }
         close();
         released = true;
+        gateway.memory().connectionEnded(connectionBytes);
+        connectionBytes = 0;
         charge();
         return true;
     }

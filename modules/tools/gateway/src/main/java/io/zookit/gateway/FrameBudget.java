@@ -1,40 +1,39 @@
 package io.zookit.gateway;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Admits the frames of all sessions by their announced lengths, before they are read.
+ * Decides which sessions are read, from the requests that have arrived and have no response yet. Nothing is reserved for a request that is still
+ * arriving. The transport holds and limits those bytes.
  *
  * <ul>
  *   <li>A session's requests may take as much as is still unused, so one session gets half of the limit, and the largest are paused first.
- *   <li>Sessions without a pending request are admitted in order of arrival, and before the others.
- *   <li>Each session has an <em>overdraft</em> beyond the limit, so that pings and short requests pass long ones.
- *   <li>A request that arrives slowly gives up its reservation. The transport limits the bytes that have arrived.
+ *   <li>A session without a pending request waits only for memory that the members are about to free, and not for that of stalled clients. Such
+ *       sessions resume in order of arrival.
+ *   <li>A quarter of the limit is also divided equally among the sessions, so that short requests pass long ones. Pings always pass.
  * </ul>
  */
 final class FrameBudget {
-    /** The overdraft of a session if the others have used up theirs. It holds some pings. */
-    private static final int OVERDRAFT_BYTES_MIN = 2 << 10;
-
-    private static final int REQUEST_OVERHEAD_BYTES = 128;
+    private static final int PING_BYTES = 8;
+    private static final int EQUAL_SHARE_BYTES_MIN = 2 << 10;
 
     /** A response up to this length is always collected. */
     private static final int SHORT_RESPONSE_BYTES = 8 << 10;
 
-    /** A request keeps its reservation while a quarter of it arrives within this time. */
-    static final int STALL_MILLIS = 500;
-
-    private static final long UNCHECKED = Long.MAX_VALUE;
-
     private final LongSupplier freeBytes;
 
-    /** The sessions that wait for their only request, with its size. */
-    private final Map<Share, Long> waiting = new LinkedHashMap<>();
+    /** The sessions whose only request has had to wait, until it has arrived. */
+    private final Set<Share> waiting = new LinkedHashSet<>();
 
+    private int shares;
     private long requestBytes;
-    private long allOverdraftBytes;
+
+    /** The part of the requests whose clients read their responses. */
+    private long drainingBytes;
+
     private long responseBytes;
 
     /** @param freeBytes the memory for all buffers */
@@ -43,108 +42,56 @@ final class FrameBudget {
     }
 
     /** A request may also have a copy in the output for its member. */
-    private long unusedBytes() {
-        return freeBytes.getAsLong() / 3 - requestBytes;
-    }
-
-    private long overdraftBytesMax() {
-        return Math.max(OVERDRAFT_BYTES_MIN, (freeBytes.getAsLong() / 12 - allOverdraftBytes) / 8);
-    }
-
-    private void admitWaiting() {
-        while (!waiting.isEmpty() && unusedBytes() > 0) {
-            Map.Entry<Share, Long> next = waiting.entrySet().iterator().next();
-            next.getKey().reserve(next.getValue());
-        }
+    private long limitBytes() {
+        return freeBytes.getAsLong() / 3;
     }
 
     /** The part of one session. */
     final class Share {
+        private final Runnable resume;
         private long pendingBytes;
-        private long arrivingBytes;
-        private long overdraftBytes;
+        private boolean stalled;
         private long collectedBytes;
 
-        // The progress of the arriving request.
-        private long progressBytes;
-        private long stallMillis = UNCHECKED;
-        private boolean stalled;
-
-        /** Like {@link #admitsRequest(long)}, for a request of which some bytes have arrived. */
-        boolean admitsRequest(long length, long receivedBytes) {
-            if (receivedBytes >= length || receivedBytes - progressBytes >= length / 4) {
-                progressed(receivedBytes);
-            }
-            return stalled || admitsRequest(length);
+        /** @param resume called when a request that was not admitted may be admitted now */
+        Share(Runnable resume) {
+            this.resume = resume;
+            shares++;
         }
 
-        /** Returns whether the next request may be read. It then stays admitted until {@link #requestArrived}, unless it is slow. */
+        /** Returns whether more of the next request may be read. */
         boolean admitsRequest(long length) {
-            admitWaiting();
-            long bytes = length + REQUEST_OVERHEAD_BYTES;
-            if (arrivingBytes > 0) {
-                return true;
-            } else if (pendingBytes < unusedBytes()) {
-                reserve(bytes);
-            } else if (overdraftBytes + bytes <= overdraftBytesMax()) {
-                reserve(bytes);
-                overdraft(overdraftBytes + bytes);
-            } else if (pendingBytes == 0) {
-                waiting.put(this, bytes);
+            boolean admitted = pendingBytes < limitBytes() - (pendingBytes == 0 ? drainingBytes : requestBytes)
+                    || pendingBytes + length <= Math.max(EQUAL_SHARE_BYTES_MIN, limitBytes() / 4 / shares)
+                    || length <= PING_BYTES;
+            if (!admitted && pendingBytes == 0) {
+                waiting.add(this);
             }
-            return arrivingBytes > 0;
-        }
-
-        private void reserve(long bytes) {
-            if (!waiting.isEmpty()) {
-                waiting.remove(this);
-            }
-            arrivingBytes = bytes;
-            requestBytes += bytes;
-        }
-
-        private void overdraft(long bytes) {
-            allOverdraftBytes += bytes - overdraftBytes;
-            overdraftBytes = bytes;
-        }
-
-        private void progressed(long receivedBytes) {
-            progressBytes = receivedBytes;
-            stallMillis = UNCHECKED;
-            stalled = false;
-        }
-
-        /** Returns whether an admitted request is still arriving. */
-        boolean isReceiving() {
-            return arrivingBytes > 0;
-        }
-
-        /** Releases the reservation of a request that arrives too slowly. Call this regularly while {@link #isReceiving}. */
-        void checkProgress(long nowMillis) {
-            if (arrivingBytes == 0) {
-                return;
-            }
-            stallMillis = Math.min(stallMillis, nowMillis + STALL_MILLIS);
-            if (nowMillis >= stallMillis) {
-                requestBytes -= arrivingBytes;
-                overdraft(Math.min(overdraftBytes, pendingBytes));
-                arrivingBytes = 0;
-                stallMillis = UNCHECKED;
-                stalled = true;
-            }
-        }
-
-        void requestArrived() {
-            pendingBytes += arrivingBytes;
-            arrivingBytes = 0;
-            progressed(0);
+            return admitted;
         }
 
         /** Sets the memory of the requests that have arrived and have no response yet. */
         void pending(long bytes) {
-            overdraft(Math.max(0, overdraftBytes - Math.max(0, pendingBytes - bytes)));
+            if (bytes > 0 && !waiting.isEmpty()) {
+                waiting.remove(this);
+            }
+            update(bytes, stalled);
+        }
+
+        /** Sets whether the client does not read its responses, which keeps its requests pending. */
+        void stalled(boolean isStalled) {
+            update(pendingBytes, isStalled);
+        }
+
+        private void update(long bytes, boolean isStalled) {
+            boolean wasFull = drainingBytes >= limitBytes();
             requestBytes += bytes - pendingBytes;
+            drainingBytes += (isStalled ? 0 : bytes) - (stalled ? 0 : pendingBytes);
             pendingBytes = bytes;
+            stalled = isStalled;
+            if (wasFull && drainingBytes < limitBytes()) {
+                List.copyOf(waiting).forEach(share -> share.resume.run());
+            }
         }
 
         /** Returns whether an arriving response may be collected whole. Otherwise the transport would pause its link, which looks like a silent member. */
@@ -162,12 +109,12 @@ final class FrameBudget {
             collectedBytes = 0;
         }
 
+        /** Ends this share. Call once. */
         void release() {
             waiting.remove(this);
-            requestArrived();
-            pending(0);
-            overdraft(0);
+            update(0, false);
             responseEnded();
+            shares--;
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ final class Gateway implements ConnectionHandler {
 
     private final GatewayOptions options;
     private final Transport transport;
-    private final long startNanos = System.nanoTime();
+    private final LongSupplier clock;
     private final MemberTable members = new MemberTable();
     private final GatewayMetrics metrics = new GatewayMetrics();
     private final Set<ClientHandler> clients = new LinkedHashSet<>();
@@ -43,12 +44,13 @@ final class Gateway implements ConnectionHandler {
     /** The body of the auth packet with the shared token, or {@code null} for none. */
     private volatile byte @Nullable [] token;
 
-    /** @param bytesMax the limit on the requests, responses, watches and credentials that all connections hold */
-    Gateway(GatewayOptions options, Transport transport, Ticker.Timer timer, long bytesMax) {
+    /** @param clock the milliseconds since the start of the gateway */
+    Gateway(GatewayOptions options, Transport transport, Ticker.Timer timer, LongSupplier clock, long heapBytes) {
         this.options = options;
         this.transport = transport;
-        this.memory = new GatewayMemory(clients, bytesMax);
-        this.ticker = new Ticker(transport, timer, this::nowMillis, this::tick);
+        this.clock = clock;
+        this.memory = new GatewayMemory(clients, heapBytes);
+        this.ticker = new Ticker(transport, timer, clock, this::tick);
     }
 
     GatewayOptions options() {
@@ -86,7 +88,7 @@ final class Gateway implements ConnectionHandler {
     }
 
     long nowMillis() {
-        return (System.nanoTime() - startNanos) / 1_000_000;
+        return clock.getAsLong();
     }
 
     /** Returns the number of a new session, which determines its home member. */
@@ -101,6 +103,10 @@ final class Gateway implements ConnectionHandler {
         tickBy(Ticker.POLL);
         if (clients.size() > options.connectionsMax()) {
             client.close("connection_limit", "--max-connections is reached");
+        } else if (!client.admit()) {
+            client.close(
+                    "connection_limit",
+                    "the heap has no room for more than " + (clients.size() - 1) + " connections. Increase the heap");
         }
         return client;
     }

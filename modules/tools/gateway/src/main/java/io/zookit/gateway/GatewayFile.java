@@ -142,8 +142,12 @@ final class GatewayFile {
     }
 
     private boolean usesTlsToMembers() {
-        ConfigEntry secure = entries.get(SECURE);
-        return secure != null && Boolean.parseBoolean(secure.value());
+        return isTrue(SECURE);
+    }
+
+    boolean isTrue(String key) {
+        ConfigEntry entry = entries.get(key);
+        return entry != null && Boolean.parseBoolean(entry.value());
     }
 
     /**

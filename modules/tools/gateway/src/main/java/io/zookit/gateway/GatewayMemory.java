@@ -7,15 +7,22 @@ import java.util.Comparator;
 /**
  * Keeps the memory of all connections within a limit, in three steps. It first shrinks their buffers, which pauses the
  * fastest senders. It then discards the largest copies of watches, whose sessions can no longer move. It closes a
- * connection only if that is not enough.
+ * connection only if that is not enough, and prefers one whose client does not read.
+ *
+ * <p>The connections themselves have a separate limit, at which only new ones are refused.
  */
 final class GatewayMemory {
     /** Discarding a smaller copy would not free enough to be worth a later disconnect. */
     private static final int RELEASED_BYTES_MIN = 4 << 10;
 
+    /** The heap of a gateway without clients, with room for garbage. */
+    private static final int FIXED_BYTES = 16 << 20;
+
     private final Collection<ClientHandler> clients;
     private final long bytesMax;
     private final long retainedBytesMax;
+    private final long connectionBytesMax;
+    private long connectionBytes;
     private long bufferedBytes;
     private long retainedBytes;
     private long nextReleaseBytes;
@@ -23,9 +30,10 @@ final class GatewayMemory {
     private final FrameBudget frames = new FrameBudget(() -> bytesMax() - retainedBytes);
 
     /** @param clients a view of all connections */
-    GatewayMemory(Collection<ClientHandler> clients, long bytesMax) {
+    GatewayMemory(Collection<ClientHandler> clients, long heapBytes) {
         this.clients = clients;
-        this.bytesMax = bytesMax;
+        this.bytesMax = heapBytes / 4;
+        this.connectionBytesMax = Math.max(heapBytes / 8, (heapBytes - FIXED_BYTES) / 2);
         this.retainedBytesMax = bytesMax / 4 * 3;
     }
 
@@ -34,8 +42,19 @@ final class GatewayMemory {
         retainedBytes += retained;
     }
 
-    FrameBudget.Share newShare() {
-        return frames.new Share();
+    /** Charges a new connection if it fits, and returns whether it does. */
+    boolean admitsConnection(int bytes) {
+        boolean fits = connectionBytes + bytes <= connectionBytesMax;
+        connectionBytes += fits ? bytes : 0;
+        return fits;
+    }
+
+    void connectionEnded(int bytes) {
+        connectionBytes -= bytes;
+    }
+
+    FrameBudget.Share newShare(Runnable resume) {
+        return frames.new Share(resume);
     }
 
     long bytes() {
@@ -61,7 +80,10 @@ final class GatewayMemory {
             clients.forEach(ClientHandler::charge);
             releaseCopies();
             while (bytes() > bytesMax) {
-                Collections.max(clients, Comparator.comparingLong(each -> each.bufferedBytes() + each.retainedBytes()))
+                Collections.max(
+                                clients,
+                                Comparator.comparing(ClientHandler::isStalled)
+                                        .thenComparingLong(each -> each.bufferedBytes() + each.retainedBytes()))
                         .evict();
             }
         } finally {

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** The metrics and probes of a gateway. The event loop records them, and any thread may read them. */
 final class GatewayMetrics implements WatchedServer {
+    /** The cause of a disconnect whose client has stopped reading. */
+    static final String SLOW_CLIENT = "slow_client";
+
     private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private record Gauges(
@@ -56,7 +59,7 @@ final class GatewayMetrics implements WatchedServer {
         // A rate over a counter misses its first increment unless the counter starts at zero.
         Stream.of(MoveCause.values()).forEach(cause -> moves.put(label(cause), 0L));
         EnumSet.complementOf(EnumSet.of(CloseCause.SESSION_ENDED)).forEach(cause -> disconnects.put(label(cause), 0L));
-        Stream.of("connection_limit", "memory_limit").forEach(cause -> disconnects.put(cause, 0L));
+        Stream.of("connection_limit", "memory_limit", SLOW_CLIENT).forEach(cause -> disconnects.put(cause, 0L));
     }
 
     static String label(Enum<?> cause) {

@@ -23,6 +23,7 @@ import picocli.CommandLine.ParseResult;
  * @param address the host on which the gateway listens for clients
  * @param config the settings of the listeners and the plugins
  * @param memberTls the TLS settings for member connections, or {@code null} for plaintext
+ * @param portUnification whether the plaintext port also accepts TLS
  * @param privateCertificate whether the gateway has a certificate that its clients must not benefit from
  * @param tokenFile the token that loopback clients get, or {@code null} for none
  */
@@ -31,6 +32,7 @@ record GatewayOptions(
         String address,
         Config config,
         @Nullable SecureSockets memberTls,
+        boolean portUnification,
         boolean privateCertificate,
         @Nullable TokenFile tokenFile,
         boolean allowPlainProxy,
@@ -38,6 +40,11 @@ record GatewayOptions(
         int connectionsMax,
         RelayOptions relay) {
     private static final int PORT_MAX = 65_535;
+
+    // The measured heap of an idle session with both of its connections, and what TLS adds on each side.
+    private static final int SESSION_BYTES = 5_000;
+    private static final int CLIENT_TLS_BYTES = 9_000;
+    private static final int MEMBER_TLS_BYTES = 6_000;
 
     static CommandSpec specification() {
         CommandSpec spec = CommandSpec.create().name("zkGateway.sh");
@@ -101,6 +108,7 @@ record GatewayOptions(
                 parsed.matchedOptionValue("--address", "127.0.0.1"),
                 config(parsed, file),
                 file.memberTls(),
+                file.isTrue("client.portUnification"),
                 certificate && !shared,
                 tokenFile(parsed),
                 parsed.hasMatchedOption("--allow-plain-proxy"),
@@ -164,6 +172,13 @@ record GatewayOptions(
     /** Returns whether a client's identity must be forwarded, because the gateway's own identity would differ from it. */
     boolean mustForward(PeerFacts client) {
         return privateCertificate || !mayShare(client);
+    }
+
+    /** Returns the estimated heap of a client's session. On a port that accepts TLS, it assumes TLS. */
+    int connectionBytes(PeerFacts client) {
+        boolean tls = portUnification
+                || config.secureClientPort().orElse(-1) == client.localAddress().getPort();
+        return SESSION_BYTES + (tls ? CLIENT_TLS_BYTES : 0) + (memberTls == null ? 0 : MEMBER_TLS_BYTES);
     }
 
     /** Returns whether a client gets the gateway's token. */

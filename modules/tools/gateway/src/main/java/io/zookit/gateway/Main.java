@@ -58,8 +58,13 @@ public final class Main {
 
         ThreadTimer timer = new ThreadTimer(new NamedThreads("gateway", "timer"));
         running.push(timer::close);
-        Gateway gateway =
-                new Gateway(options, transport, timer, Runtime.getRuntime().maxMemory() / 4);
+        long startNanos = System.nanoTime();
+        Gateway gateway = new Gateway(
+                options,
+                transport,
+                timer,
+                () -> (System.nanoTime() - startNanos) / 1_000_000,
+                Runtime.getRuntime().maxMemory());
         TokenFile tokenFile = options.tokenFile();
         if (tokenFile != null) {
             shareTokens(tokenFile, gateway, running);

@@ -74,7 +74,7 @@ final class PlainProxy implements Upstream {
     }
 
     @Override
-    public void tick(long now) {
+    public void tick(long now, boolean clientHasRead) {
         if (!responded && now - startMillis > RESPONSE_TIMEOUT_MILLIS) {
             memberClosed(link);
         }

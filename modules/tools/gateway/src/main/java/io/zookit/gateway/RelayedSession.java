@@ -35,6 +35,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     /** The length of the request that waits for memory, or -1. */
     private long unreadLength = -1;
 
+    /** The bytes of an incomplete request that the transport has delivered before. */
+    private int partialBytes;
+
+    /** Whether to move to another member after the client's next request. */
+    private boolean leaves;
+
     /** The rest of a response that is passed on as it arrives. */
     private long streamedBytes;
 
@@ -48,7 +54,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             RelayConnect.@Nullable ForwardedClient forwarded,
             boolean sharesToken,
             int timeoutMillis) {
-        this.share = gateway.memory().newShare();
+        this.share = gateway.memory().newShare(client::resumeReading);
         this.gateway = gateway;
         this.client = client;
         this.sharesToken = sharesToken;
@@ -75,6 +81,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void fromClient(ByteBuffer bytes) {
         long now = gateway.nowMillis();
+        int start = bytes.position();
         unreadLength = -1;
         byte[] current = sharesToken ? gateway.token() : null;
         if (current != null && current != token) {
@@ -84,7 +91,6 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         while (client.isOpen()
                 && admits(bytes)
                 && hasFrame(bytes, requestBytesMax, "a request exceeds the gateway's jute.maxbuffer")) {
-            share.requestArrived();
             gateway.metrics().requested();
             byte[] frame = nextFrame(bytes);
             Member named =
@@ -93,12 +99,30 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
                 relay.move(named, now);
             }
             relay.clientFrame(frame, now);
+            chargeRequests();
+        }
+        if (!client.isOpen()) {
+            return;
+        }
+        if (bytes.position() == start && partialBytes > 0 && bytes.remaining() > partialBytes) {
+            relay.clientActive(now);
+        } else if (bytes.position() > start && leaves) {
+            leaves = false;
+            if (shouldLeave(now)) {
+                relay.move(now);
+            }
+        }
+        partialBytes = bytes.remaining();
+    }
+
+    private void chargeRequests() {
+        if (client.isOpen()) {
+            share.pending(relay.requestBytes());
         }
     }
 
     private boolean admits(ByteBuffer bytes) {
-        if (bytes.remaining() >= Integer.BYTES
-                && !share.admitsRequest(length(bytes), bytes.remaining() - Integer.BYTES)) {
+        if (bytes.remaining() >= Integer.BYTES && !share.admitsRequest(length(bytes))) {
             unreadLength = length(bytes);
         }
         return unreadLength < 0;
@@ -127,9 +151,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (from == link && bytes.hasRemaining()) {
             relay.memberReceiving(now);
         }
-        if (client.isOpen()) {
-            share.pending(relay.requestBytes());
-        }
+        chargeRequests();
     }
 
     /** Passes on the header of an incomplete response if there is no memory to collect it, and returns whether it did. */
@@ -207,29 +229,35 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public long deadlineMillis() {
-        return share.isReceiving() || hasUnreadRequest() || !relay.isServing() ? Ticker.POLL : relay.deadlineMillis();
+        return hasUnreadRequest() || !relay.isServing() ? Ticker.POLL : relay.deadlineMillis();
     }
 
     @Override
-    public void tick(long dueMillis) {
-        share.checkProgress(dueMillis);
-        if (hasUnreadRequest() && !client.isGone()) {
-            relay.clientWaiting(gateway.nowMillis());
+    public int sessionTimeoutMillis() {
+        return relay.timeoutMillis();
+    }
+
+    @Override
+    public void tick(long dueMillis, boolean clientHasRead) {
+        share.stalled(client.isStalled());
+        if (clientHasRead) {
+            relay.clientActive(gateway.nowMillis());
         }
         if (relay.deadlineMillis() <= dueMillis) {
             relay.tick(gateway.nowMillis());
         }
     }
 
+    /** The move waits for a request or ping, because it restarts the session timeout. */
     @Override
     public boolean rebalance() {
-        long now = gateway.nowMillis();
-        boolean moves =
-                relay.isMovable() && !client.isSlow() && gateway.members().shouldLeave(number, link().member(), now);
-        if (moves) {
-            relay.move(now);
-        }
-        return moves;
+        boolean planned = leaves;
+        leaves = shouldLeave(gateway.nowMillis());
+        return leaves && !planned;
+    }
+
+    private boolean shouldLeave(long now) {
+        return relay.isMovable() && !client.isSlow() && gateway.members().shouldLeave(number, link().member(), now);
     }
 
     @Override

@@ -27,17 +27,23 @@ interface Upstream {
     /** Returns the links that may be open. */
     List<MemberLink> links();
 
-    default void tick(long now) {}
+    /** @param clientHasRead whether the client has read output since the previous call, at a time when its pings may not have arrived */
+    void tick(long now, boolean clientHasRead);
+
+    /** Returns the timeout of the session, or {@link Integer#MAX_VALUE} if it is unknown. */
+    default int sessionTimeoutMillis() {
+        return Integer.MAX_VALUE;
+    }
 
     /** Returns when {@link #tick} has work, {@link Ticker#POLL} or {@link Long#MAX_VALUE}. Any other call may change the result. */
     long deadlineMillis();
 
-    /** Starts a move if another member is preferable, and returns whether it did. */
+    /** Plans a move if another member is preferable, and returns whether it did. */
     default boolean rebalance() {
         return false;
     }
 
-    /** Releases the reservations of a closed connection. */
+    /** Releases the memory of a closed connection. */
     default void closed() {}
 
     /** Returns whether to read from the client, given a limit on the output for its member. */

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FrameBudgetTest {
@@ -14,73 +15,69 @@ class FrameBudgetTest {
 
     private final FrameBudget budget = new FrameBudget(() -> 60L * MEGABYTE);
 
+    private final List<Integer> resumed = new ArrayList<>();
+
     @Test
     void oneSessionGetsHalfAndCanStillPing() {
-        FrameBudget.Share greedy = budget.new Share();
+        FrameBudget.Share greedy = share(0);
 
-        assertEquals(10, fill(greedy, MEGABYTE));
-        assertEquals(5, fill(budget.new Share(), MEGABYTE));
-        assertTrue(fill(greedy, PING_BYTES) > 0);
+        assertEquals(10, fill(greedy));
+        assertEquals(5, fill(share(1)));
+        assertTrue(greedy.admitsRequest(PING_BYTES));
     }
 
     @Test
-    void aBurstIsAdmittedInOrderOfArrival() {
+    void aRequestThatHasNotArrivedTakesNoMemory() {
+        assertTrue(IntStream.range(0, 1_000).allMatch(number -> share(number).admitsRequest(50 * MEGABYTE)));
+    }
+
+    @Test
+    void waitingSessionsResumeInOrderOfArrival() {
         List<FrameBudget.Share> shares =
-                Stream.generate(() -> budget.new Share()).limit(30).toList();
-        assertEquals(
-                20,
-                shares.stream().filter(share -> share.admitsRequest(MEGABYTE)).count());
+                IntStream.range(0, 30).mapToObj(this::share).toList();
+        shares.subList(0, 20).forEach(share -> share.pending(MEGABYTE));
+        assertTrue(IntStream.of(25, 22, 27, 21)
+                .noneMatch(number -> shares.get(number).admitsRequest(MEGABYTE)));
+        shares.get(27).release();
 
-        shares.get(0).requestArrived();
         shares.get(0).pending(0);
-        shares.get(20).release();
+        shares.get(25).pending(MEGABYTE);
+        assertFalse(shares.get(0).admitsRequest(MEGABYTE));
+        shares.get(1).pending(0);
 
-        assertFalse(shares.get(0).admitsRequest(MEGABYTE), "its next request joins the queue");
-        assertFalse(shares.get(22).admitsRequest(MEGABYTE));
-        assertTrue(shares.get(21).admitsRequest(MEGABYTE));
+        assertEquals(List.of(25, 22, 21, 22, 21, 0), resumed);
     }
 
     @Test
-    void shortRequestsPassALongOneWithinABound() {
-        assertTrue(budget.new Share().admitsRequest(50 * MEGABYTE));
-        assertFalse(budget.new Share().admitsRequest(MEGABYTE));
+    void shortRequestsPassLongOnesWithinAnEqualShare() {
+        List<FrameBudget.Share> shares =
+                IntStream.range(0, 10).mapToObj(this::share).toList();
+        shares.get(0).pending(50 * MEGABYTE);
 
-        int admitted = 0;
-        while (budget.new Share().admitsRequest(100_000)) {
-            admitted++;
-        }
-
-        assertEquals(45, admitted);
-        assertTrue(budget.new Share().admitsRequest(4_000));
+        assertFalse(shares.get(1).admitsRequest(MEGABYTE));
+        assertTrue(shares.get(2).admitsRequest(MEGABYTE / 2));
+        shares.get(2).pending(MEGABYTE / 2);
+        assertFalse(shares.get(2).admitsRequest(100));
     }
 
     @Test
-    void onlyARequestThatKeepsArrivingKeepsItsReservation() {
-        int length = 20 * MEGABYTE;
-        FrameBudget.Share slow = budget.new Share();
-        FrameBudget.Share waiting = budget.new Share();
-        long received = 0;
-        long now = 0;
-        for (int i = 0; i < 3; i++, received += length / 4, now += FrameBudget.STALL_MILLIS) {
-            assertTrue(slow.admitsRequest(length, received));
-            slow.checkProgress(now);
-            slow.checkProgress(now + FrameBudget.STALL_MILLIS - 1);
-            assertFalse(waiting.admitsRequest(length));
-        }
+    void theRequestsOfAStalledClientDelayNoFirstRequest() {
+        FrameBudget.Share stalled = share(0);
+        FrameBudget.Share other = share(1);
+        stalled.pending(20 * MEGABYTE);
+        assertFalse(other.admitsRequest(10 * MEGABYTE));
 
-        slow.checkProgress(now);
+        stalled.stalled(true);
 
-        assertTrue(slow.admitsRequest(length, received - 1), "a few more bytes need no reservation");
-        assertTrue(waiting.admitsRequest(length));
-        assertFalse(slow.admitsRequest(length, received));
-        waiting.release();
-        assertTrue(slow.admitsRequest(length, received));
+        assertEquals(List.of(1), resumed);
+        assertTrue(other.admitsRequest(10 * MEGABYTE));
+        assertFalse(stalled.admitsRequest(MEGABYTE));
     }
 
     @Test
     void responsesAreCollectedWhileTheyFit() {
-        FrameBudget.Share first = budget.new Share();
-        FrameBudget.Share second = budget.new Share();
+        FrameBudget.Share first = share(0);
+        FrameBudget.Share second = share(1);
         assertTrue(first.collectsResponse(10 * MEGABYTE));
         assertFalse(second.collectsResponse(10 * MEGABYTE));
 
@@ -89,10 +86,14 @@ class FrameBudgetTest {
         assertTrue(second.collectsResponse(10 * MEGABYTE));
     }
 
-    private static int fill(FrameBudget.Share share, int length) {
+    private FrameBudget.Share share(int number) {
+        return budget.new Share(() -> resumed.add(number));
+    }
+
+    private static int fill(FrameBudget.Share share) {
         int count = 0;
-        for (; share.admitsRequest(length); count++) {
-            share.requestArrived();
+        while (share.admitsRequest(MEGABYTE)) {
+            share.pending((long) ++count * MEGABYTE);
         }
         return count;
     }

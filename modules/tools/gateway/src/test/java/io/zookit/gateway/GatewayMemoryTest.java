@@ -1,81 +1,79 @@
 package io.zookit.gateway;
 
+import static io.zookit.gateway.GatewayFixture.PORT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.spi.transport.ByteReceiver;
-import io.zookit.spi.transport.Connection;
-import io.zookit.spi.transport.PeerFacts;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
+import io.zookit.gateway.GatewayFixture.Peer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
+import org.junit.jupiter.api.io.TempDir;
 
 class GatewayMemoryTest {
-    private final GatewayOptions options =
-            GatewayOptions.of(new CommandLine(GatewayOptions.specification()).parseArgs("--servers=localhost:1"));
+    /** Has 1,000,000 bytes for buffers, and 500,000 for connections. */
+    private static final int HEAP_BYTES = 4_000_000;
 
-    /** Needs no transport, because no client sends a connect request. */
-    private final Gateway gateway = new Gateway(options, null, (delayMillis, task) -> {}, 1_000);
+    private final GatewayFixture fixture = new GatewayFixture(HEAP_BYTES);
 
     @Test
     void onlyTheLargestConnectionIsClosedAtTheLimit() {
-        UnreadConnection large = open(700);
-        UnreadConnection small = open(200);
+        Peer large = open(700_000);
+        Peer small = open(200_000);
         assertFalse(large.closed);
 
-        UnreadConnection last = open(200);
+        Peer last = open(200_000);
 
         assertTrue(large.closed);
         assertFalse(small.closed || last.closed);
-        assertEquals(400, gateway.memory().bytes());
+        assertEquals(400_000, fixture.gateway.memory().bytes());
     }
 
     @Test
     void outputThatWasWrittenMeanwhileDoesNotCount() {
-        UnreadConnection first = open(700);
+        Peer first = open(700_000);
         first.pendingBytes = 0;
 
-        UnreadConnection second = open(600);
+        Peer second = open(600_000);
 
         assertFalse(first.closed || second.closed);
     }
 
-    private UnreadConnection open(int unreadBytes) {
-        UnreadConnection connection = new UnreadConnection();
-        ByteReceiver client = gateway.opened(connection);
-        connection.send(ByteBuffer.allocate(unreadBytes));
-        client.taken();
-        return connection;
+    @Test
+    void onlyANewConnectionIsRefusedWhenConnectionsFillTheHeap() {
+        List<Peer> admitted = fill(fixture, PORT);
+        assertEquals(100, admitted.size());
+        assertTrue(admitted.stream().noneMatch(peer -> peer.closed));
+
+        admitted.get(0).receiver.closed();
+
+        assertEquals(1, fill(fixture, PORT).size());
     }
 
-    private static final class UnreadConnection implements Connection {
-        long pendingBytes;
-        boolean closed;
+    @Test
+    void aConnectionOnTheSecurePortIsChargedForTls(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("gateway.cfg"), "secureClientPort=2281");
 
-        @Override
-        public PeerFacts peer() {
-            return new PeerFacts(new InetSocketAddress(0), new InetSocketAddress(0), List.of());
-        }
+        assertEquals(
+                35,
+                fill(new GatewayFixture(HEAP_BYTES, "--config=" + file), 2281).size());
+    }
 
-        @Override
-        public void send(ByteBuffer bytes) {
-            pendingBytes += bytes.remaining();
-        }
+    private static List<Peer> fill(GatewayFixture gateway, int port) {
+        return Stream.generate(() -> gateway.accept(port))
+                .limit(1_000)
+                .takeWhile(peer -> !peer.closed)
+                .toList();
+    }
 
-        @Override
-        public long pendingBytes() {
-            return pendingBytes;
-        }
-
-        @Override
-        public void resumeReading() {}
-
-        @Override
-        public void close() {
-            closed = true;
-        }
+    private Peer open(int unreadBytes) {
+        Peer client = fixture.accept(PORT);
+        client.pendingBytes = unreadBytes;
+        client.receiver.taken();
+        return client;
     }
 }

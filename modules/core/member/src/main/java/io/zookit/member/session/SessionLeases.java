@@ -163,6 +163,11 @@ public final class SessionLeases implements SessionTracker.ActivityListener, Tim
         }
     }
 
+    /** Runs a callback once a quorum has confirmed the leader, unless the role ends first. The leader must grant leases. */
+    public void confirmLeader(Runnable confirmed) {
+        channel.request(LeaseMessages.request(List.of()), response -> confirmed.run());
+    }
+
     /** Returns whether a renewal has waited for so long that this member may soon be unable to respond. */
     public boolean isOverdue() {
         Long oldest = batchesInFlight.peek();

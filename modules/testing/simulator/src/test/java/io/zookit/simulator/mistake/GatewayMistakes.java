@@ -64,10 +64,26 @@ public final class GatewayMistakes {
             Map.entry(
                     Mutant.MOVE_REPEATS_A_READ_IN_THE_PRESENT,
                     List.of(new Edit(
-                            "operation",
-                            "WatchReplay",
-                            "|| earlier == null",
-                            "|| earlier == null || earlier.zxid() > 0"))),
+                            "session-moves",
+                            "EarlierTree",
+                            "return version == null ?",
+                            "return version == null || version.zxid() > 0 ?"))),
+            Map.entry(
+                    Mutant.MOVE_REPEATS_A_LISTING_IN_THE_PRESENT,
+                    List.of(new Edit("session-moves", "EarlierTree", "changedIn(asParent(path));", "Map.of();"))),
+            Map.entry(
+                    Mutant.MOVE_IGNORES_THE_LATER_CURSOR,
+                    List.of(new Edit("session-moves", "MoveReplay", "replay.skipTo(request);", ""))),
+            Map.entry(
+                    Mutant.RELAY_RENEWS_A_FROZEN_CLIENT,
+                    List.of(new Edit(
+                            "relay",
+                            "SessionRelay",
+                            "stream.state().notice(notice);",
+                            "stream.state().notice(notice); clientActive(now);"))),
+            Map.entry(
+                    Mutant.RELAY_SERIALIZES_WRITES_BEHIND_READS,
+                    List.of(new Edit("relay", "ConnectionState", "Overlap.ALL_READS", "Overlap.DATA_READS"))),
             Map.entry(
                     Mutant.RELAY_GIVES_UP_A_USABLE_CONNECTION,
                     List.of(new Edit("relay", "SessionRelay", "hasMember() && !deferred.isClosed()", "false"))));

@@ -268,6 +268,14 @@ public enum Mutant {
     MOVE_REPEATS_A_READ_IN_THE_PRESENT,
     /** A relay disconnects its client after a refusal, although its member still has the session. */
     RELAY_GIVES_UP_A_USABLE_CONNECTION,
+    /** A relay renews the session of a silent client. */
+    RELAY_RENEWS_A_FROZEN_CLIENT,
+    /** A relay holds a write back behind any read but getData and exists. */
+    RELAY_SERIALIZES_WRITES_BEHIND_READS,
+    /** A member replays from the cursor of the connect request, although the relay has kept reading since. */
+    MOVE_IGNORES_THE_LATER_CURSOR,
+    /** A repeated listing shows the present children. */
+    MOVE_REPEATS_A_LISTING_IN_THE_PRESENT,
 
     // Damage and repair.
     /** A server accepts a log that ends before a zxid that was durable. */

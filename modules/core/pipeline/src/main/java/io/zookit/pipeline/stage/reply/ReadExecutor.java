@@ -97,7 +97,7 @@ public final class ReadExecutor {
     }
 
     /** Checks the size of a response against the limits. Returns OK or the error code. */
-    private ErrorCode checkSize(ClientConnection connection, ReadRequest<?> request, ReadContext context) {
+    public ErrorCode checkSize(ClientConnection connection, ReadRequest<?> request, ReadContext context) {
         RequestBody body = request.body();
         if (request.isSimple() || body == null) {
             return ErrorCode.OK;
@@ -125,6 +125,13 @@ public final class ReadExecutor {
         return Math.max(
                 0,
                 request.answerBytes(new ReadContext(
-                        state.tree(), state.childLists(), state.watches(), access, connection, limits, check)));
+                        state.tree(),
+                        state.tree(),
+                        state.childLists(),
+                        state.watches(),
+                        access,
+                        connection,
+                        limits,
+                        check)));
     }
 }
