@@ -6,7 +6,7 @@ if not defined ZOOCFG if not exist "%ZOOCFGDIR%\zoo.cfg" if exist "%ZOOCFGDIR%\z
 if not defined ZOOCFG set "ZOOCFG=%ZOOCFGDIR%\zoo.cfg"
 if not exist "%ZOOCFG%" if exist "%ZOOCFGDIR%\%ZOOCFG%" set "ZOOCFG=%ZOOCFGDIR%\%ZOOCFG%"
 if not defined ZOO_LOG_DIR set "ZOO_LOG_DIR=%ZOOKEEPER_PREFIX%\logs"
-set "ZOOHEAP=-XX:ErgoHeapSizeLimit=1000m -XX:MaxRAMPercentage=60 -XX:MinRAMPercentage=40"
+set "ZOOHEAP=-XX:ErgoHeapSizeLimit=1000m -XX:MaxRAMPercentage=50 -XX:MinRAMPercentage=40"
 if defined ZK_SERVER_HEAP set "ZOOHEAP=-Xmx%ZK_SERVER_HEAP%m"
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME:"=%\bin\java"

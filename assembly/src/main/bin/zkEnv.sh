@@ -266,7 +266,7 @@ add_default_options() {
 # of the container's or the machine's memory. The smaller share applies below 312 MB. Call after inspect_user_flags.
 add_default_heap() {
   if [ "$heap_megabytes" -eq 0 ] && ! user_sets MaxRAMPercentage && ! user_sets MaxRAMFraction; then
-    add_default_options "-XX:ErgoHeapSizeLimit=${1}m" -XX:MaxRAMPercentage=60 -XX:MinRAMPercentage=40
+    add_default_options "-XX:ErgoHeapSizeLimit=${1}m" -XX:MaxRAMPercentage=50 -XX:MinRAMPercentage=40
     heap_megabytes="$1"
   fi
 }

@@ -29,15 +29,15 @@ class HeapSizeIT {
     @ParameterizedTest
     @CsvSource({
         "8g, SERVER_JVMFLAGS, '', 1000",
-        "1700m, SERVER_JVMFLAGS, '', 1000",
-        "1000m, SERVER_JVMFLAGS, '', 600",
+        "2000m, SERVER_JVMFLAGS, '', 1000",
+        "1000m, SERVER_JVMFLAGS, '', 500",
         "250m, SERVER_JVMFLAGS, '', 100",
         "500m, ZK_SERVER_HEAP, 800, 800",
         "500m, SERVER_JVMFLAGS, -Xmx2g, 2048",
         "500m, JAVA_TOOL_OPTIONS, -Xmx400m, 400",
         "4g, SERVER_JVMFLAGS, -XX:MaxRAMPercentage=75, 3072",
         "4g, JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=75, 3072",
-        "1000m, CLIENT_JVMFLAGS, -Xmx64m, 600"
+        "1000m, CLIENT_JVMFLAGS, -Xmx64m, 500"
     })
     void theServerAndCheckConfigGetTheSameHeap(String memory, String variable, String value, long megabytes)
             throws Exception {
@@ -53,13 +53,13 @@ class HeapSizeIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"-XX:MaxRAM=8g, 256", "-XX:MaxRAM=250m, 100", "-XX:MaxRAM=1g -XX:MaxRAMPercentage=50, 512"})
+    @CsvSource({"-XX:MaxRAM=8g, 256", "-XX:MaxRAM=250m, 100", "-XX:MaxRAM=1g -XX:MaxRAMPercentage=75, 768"})
     void theGatewayFitsItsOwnDefault(String options, long megabytes) throws Exception {
         assertEquals(megabytes, heapMegabytes(run(Map.of("GATEWAY_JVMFLAGS", options + PRINT), "zkGateway.sh", "-h")));
     }
 
     @ParameterizedTest
-    @CsvSource({"'', false", "-Xmx340m, false", "-Xmx400m, true", "-XX:MaxRAMPercentage=90, true"})
+    @CsvSource({"'', false", "-Xmx280m, false", "-Xmx300m, true", "-XX:MaxRAMPercentage=90, true"})
     void checkConfigWarnsAboutAHeapThatDoesNotFit(String option, boolean warns) throws Exception {
         String file = Server.writeConfiguration(directory, Ports.free()).toString();
 

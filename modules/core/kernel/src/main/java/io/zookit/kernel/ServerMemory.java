@@ -33,7 +33,8 @@ public final class ServerMemory {
     public static Optional<String> oversizeWarning() {
         long heapBytes = MemoryBudget.ofThisJvm().heapBytes();
         long directBytes = option("MaxDirectMemorySize").orElse(heapBytes);
-        long neededBytes = heapBytes + new MemoryBudget(heapBytes, directBytes).inputBufferBytes() + JVM_BYTES;
+        long bufferBytes = 2 * new MemoryBudget(heapBytes, directBytes).inputBufferBytes();
+        long neededBytes = heapBytes + bufferBytes + JVM_BYTES;
         long availableBytes = option("MaxRAM").orElseGet(ServerMemory::physicalBytes);
         if (neededBytes <= availableBytes) {
             return Optional.empty();

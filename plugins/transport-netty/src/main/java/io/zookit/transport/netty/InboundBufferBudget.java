@@ -28,7 +28,7 @@ final class InboundBufferBudget {
     /** The stall time that always applies, however many connections are waiting. */
     private static final long STALL_NANOS_MIN = 200_000_000;
 
-    /** A connection that holds up to this much may use the reserve, which doubles the budget. */
+    /** A connection that holds up to this much may use the reserve, which adds half to the budget. */
     private static final int SMALL_BYTES = 64 * 1024;
 
     private final long bytesMax;
@@ -102,7 +102,7 @@ final class InboundBufferBudget {
      * later.
      */
     boolean mayRead(Reader reader) {
-        boolean fitsReserve = reader.heldBytes() <= SMALL_BYTES && usage.bytes / 2 < bytesMax;
+        boolean fitsReserve = reader.heldBytes() <= SMALL_BYTES && usage.bytes - bytesMax < bytesMax / 2;
         if (!isFull() || fitsReserve || finishing.containsKey(reader)) {
             waiting.remove(reader);
             return true;
