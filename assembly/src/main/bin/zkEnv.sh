@@ -333,6 +333,8 @@ ZOOPLUGINDIR="${ZOOPLUGINDIR:-$ZOOKEEPER_PREFIX/plugins}"
 ZOO_LOG4J_PROP="${ZOO_LOG4J_PROP:-INFO,CONSOLE,ROLLINGFILE}"
 # Only the image's entry point for Bitnami's variables has another default.
 ZOO_DEFAULT_HEAP="${ZOO_DEFAULT_HEAP:-1000}"
+# A script that calls add_default_heap sets fits_heap. Any other gets the fixed default, as in ZooKeeper.
+[ -n "${fits_heap:-}" ] || ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-$ZOO_DEFAULT_HEAP}"
 SERVER_JVMFLAGS="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
 

@@ -16,8 +16,8 @@ set "USER_OPTIONS=. !SERVER_JVMFLAGS! !JVMFLAGS! !JAVA_TOOL_OPTIONS! !JDK_JAVA_O
 set "PLAIN_OPTIONS=!USER_OPTIONS:-X=!"
 set "PLAIN_OPTIONS=!PLAIN_OPTIONS:@=!"
 set "LARGE="
-if "!PLAIN_OPTIONS!"=="!USER_OPTIONS!" if defined ZK_SERVER_HEAP if !ZK_SERVER_HEAP! GEQ 4000 set "LARGE=yes"
-if not defined ZK_SERVER_HEAP if not "!USER_OPTIONS:MaxRAMPercentage=!"=="!USER_OPTIONS!" set "ZOOHEAP="
+if "!PLAIN_OPTIONS!"=="!USER_OPTIONS!" if %ZK_SERVER_HEAP% GEQ 4000 set "LARGE=yes"
+if not "!ZOOHEAP:~0,4!"=="-Xmx" if not "!USER_OPTIONS:MaxRAMPercentage=!"=="!USER_OPTIONS!" set "ZOOHEAP="
 endlocal & set "LARGE=%LARGE%" & set "ZOOHEAP=%ZOOHEAP%"
 if defined LARGE set "HEAP_OPTIONS=-XX:+UseG1GC -XX:MaxNewSize=96m -XX:MaxGCPauseMillis=30 -XX:G1MixedGCCountTarget=64 -XX:InitiatingHeapOccupancyPercent=60 -XX:InitialRAMPercentage=75"
 rem Options that shorten startup and warm-up; zkEnv.sh explains them.

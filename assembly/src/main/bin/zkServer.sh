@@ -28,6 +28,7 @@ case "$script" in
   *) ZOOBINDIR="$(pwd -P)" ;;
 esac
 
+fits_heap=yes
 . "$ZOOBINDIR/zkEnv.sh"
 verb="${1:-}"
 

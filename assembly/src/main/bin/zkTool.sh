@@ -12,6 +12,7 @@ while [ -L "$script" ]; do
 done
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 
+fits_heap=yes
 . "$ZOOBINDIR/zkEnv.sh"
 use_utf8
 

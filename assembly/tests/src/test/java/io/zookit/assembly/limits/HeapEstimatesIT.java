@@ -8,19 +8,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.GatewayProcess;
+import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.PipelinedSession;
+import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.APIErrorException;
 import org.apache.zookeeper.Op;
@@ -30,6 +37,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HeapEstimatesIT {
     private static final int SESSION_MILLIS = 600_000;
     private static final int BATCH = 500;
+    private static final int GATEWAY_SESSIONS = 200;
 
     /** Each is just above half of a collector's region or page, or just above a whole one. */
     private static final int[] AWKWARD_BYTES = {140_000, 270_000, 530_000};
@@ -89,6 +98,50 @@ class HeapEstimatesIT {
         }
     }
 
+    /** The gateway's table of limits publishes these estimates. */
+    @Test
+    void theSessionsOfAGatewayTakeAboutTheirEstimates() throws Exception {
+        Keys keys = new Keys(directory.resolve("keys"));
+        String[] stores = Keys.linesFor(keys.secret("gateway", keys.issue("gateway")));
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {keys.trust()}, null);
+        int secure = Ports.free();
+        try (Server member = Server.start(
+                        Distribution.built(),
+                        directory,
+                        Map.of(),
+                        "forceSync=no",
+                        "maxClientCnxns=0",
+                        "tickTime=6000");
+                GatewayProcess gateway = new GatewayProcess(
+                        directory,
+                        member.connectString(),
+                        List.of(stores[0], stores[1], "ssl.clientAuth=none", "secureClientPort=" + secure));
+                JMXConnector jmx = GrowthIT.attach(gateway.process())) {
+            beans = jmx.getMBeanServerConnection();
+            compareSessions(5_000, () -> new PipelinedSession(gateway.port()));
+            compareSessions(14_000, () -> {
+                Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", secure);
+                socket.setTcpNoDelay(true);
+                return new PipelinedSession(socket);
+            });
+            assertEquals(0, gateway.metric("disconnects_total"));
+            assertAll(comparisons);
+        }
+    }
+
+    private void compareSessions(int estimate, Callable<PipelinedSession> open) throws Exception {
+        // The first session initializes classes.
+        sessions.add(open.call());
+        long before = liveBytes(beans);
+        for (int i = 0; i < GATEWAY_SESSIONS; i++) {
+            sessions.add(open.call());
+        }
+        require(
+                "sessions of " + estimate + " bytes",
+                (liveBytes(beans) - before) / (double) GATEWAY_SESSIONS / estimate);
+    }
+
     private void compareEachKind() throws Exception {
         // This fills the bounded history of changes and the request ring, which the account does not charge.
         create(30_000, i -> znode("/warm-up-" + i, CreateMode.PERSISTENT));
@@ -136,20 +189,27 @@ class HeapEstimatesIT {
         long liveBefore = liveBytes;
         long estimatedBefore = estimatedBytes;
         measure();
-        double ratio = (liveBytes - liveBefore) / (share * (estimatedBytes - estimatedBefore));
+        require(kind, (liveBytes - liveBefore) / (share * (estimatedBytes - estimatedBefore)));
+    }
+
+    private void require(String kind, double ratio) {
         System.out.println(kind + ": " + ratio);
         comparisons.add(
                 () -> assertTrue(ratio > 0.65 && ratio < 1.2, kind + " take " + ratio + " times their estimate"));
     }
 
-    private void measure() throws Exception {
+    private static long liveBytes(MBeanServerConnection beans) throws Exception {
         // The histogram collects the garbage first. Its last line has the total.
         String histogram = (String) beans.invoke(
                 new ObjectName("com.sun.management:type=DiagnosticCommand"),
                 "gcClassHistogram",
                 new Object[] {new String[0]},
                 new String[] {String[].class.getName()});
-        liveBytes = Long.parseLong(histogram.strip().substring(histogram.strip().lastIndexOf(' ') + 1));
+        return Long.parseLong(histogram.strip().substring(histogram.strip().lastIndexOf(' ') + 1));
+    }
+
+    private void measure() throws Exception {
+        liveBytes = liveBytes(beans);
         // The account takes over the size of the watches only periodically.
         Waiting.until(
                 () -> {

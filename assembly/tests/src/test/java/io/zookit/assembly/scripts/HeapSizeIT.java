@@ -77,6 +77,18 @@ class HeapSizeIT {
         }
     }
 
+    @Test
+    void anotherScriptThatSourcesTheEnvironmentGetsTheFixedDefault() throws Exception {
+        String script = "ZOOBINDIR=\"$0\"; . \"$0/zkEnv.sh\"; echo \"$ZK_SERVER_HEAP $SERVER_JVMFLAGS\"";
+        String bin = Distribution.built().script().getParent().toString();
+        Map<String, String> environment = Map.of("SERVER_JVMFLAGS", "");
+
+        try (Running run = Running.start(directory, environment, List.of("bash", "-c", script, bin))) {
+            assertEquals(0, run.exitCode(), run::text);
+            assertEquals("1000 -Xmx1000m", run.text().strip());
+        }
+    }
+
     private String run(Map<String, String> environment, String... command) throws InterruptedException {
         command[0] = Distribution.built().script().resolveSibling(command[0]).toString();
         try (Running run = Running.start(directory, environment, List.of(command))) {

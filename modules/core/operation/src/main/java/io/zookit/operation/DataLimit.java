@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Enforces the limit on the heap memory used by znodes and sessions ({@code limits.dataBytes}), so that no voter runs out
  * of memory.
  *
- * <p>Above the limit, a write that adds data fails. Two kinds of write each have a {@link Reserve}:
+ * <p>Above the limit, a write that adds data fails. Two kinds of write each have a reserve:
  *
  * <ul>
  *   <li>creating ephemeral and container znodes, so that locks and elections keep working;
@@ -39,7 +39,9 @@ public final class DataLimit {
     private ErrorCode error = CapacityError.DEFAULT;
 
     private final Reserve znodeReserve = new Reserve();
-    private final Reserve sessionReserve = new Reserve();
+
+    /** The number of sessions when the data was first found above the limit, or -1. As many may return after an outage. */
+    private int sessionsAtLimit = -1;
 
     /** The epoch in which the reserve for znodes was last measured. */
     private long reserveEpoch;
@@ -86,6 +88,9 @@ public final class DataLimit {
     /** Replaces the budgets. The data must fit into each of them. */
     public void budgets(List<Budget> all) {
         budgets = all.stream().distinct().toArray(Budget[]::new);
+        if (budgets.length == 0) {
+            znodeReserve.reset();
+        }
     }
 
     /** Returns the code with which a write fails above the limit. */
@@ -136,7 +141,8 @@ public final class DataLimit {
                         () -> "Data limit reached: a write of session 0x" + Long.toHexString(header.sessionId())
                                 + " would raise the data to " + total + " bytes of heap, and the limit is "
                                 + budget.bytes
-                                + ", after the memory of watches and connections; refused. Delete znodes, or increase the heap of every voter");
+                                + ", after the memory of watches and connections; refused. Delete znodes,"
+                                + " lower limits.watchBytes if watches take the memory, or increase the heap of every voter");
                 return rejection(txn);
             }
             isWithinLimit &= total <= budget.bytes;
@@ -196,7 +202,7 @@ public final class DataLimit {
         update(tree, sessions);
         for (Budget budget : budgets) {
             if (usedBytes(tree, sessions, budget.layout) > budget.bytes
-                    && sessionReserve.usedAt((long) sessions * SESSION_BYTES) >= budget.reserveBytes) {
+                    && sessions - sessionsAtLimit >= Math.max(1, budget.reserveBytes / SESSION_BYTES)) {
                 listener.exceeded(
                         Limit.DATA_BYTES,
                         () -> "Data limit reached: " + sessions
@@ -215,7 +221,9 @@ public final class DataLimit {
      */
     public void update(DataTree tree, int sessions) {
         if (headroomBytes(tree, sessions) >= 0) {
-            sessionReserve.reset();
+            sessionsAtLimit = -1;
+        } else if (sessionsAtLimit < 0) {
+            sessionsAtLimit = sessions;
         }
     }
 }

@@ -209,6 +209,26 @@ class DataLimitTest {
     }
 
     @Test
+    void theSessionsThatExistedAtTheLimitCanReturnAfterAnOutage() {
+        fill(i -> create("/n" + i, 1_000));
+        limit.update(tree, 4_700);
+        limit.update(tree, 0);
+
+        assertEquals(4_700 + RESERVE / 512, openSessions(0), 10);
+    }
+
+    @Test
+    void theReserveForLocksReturnsAfterTheLimitHasBeenDisabled() {
+        fill(i -> create("/n" + i, 1_000));
+        takeLocks("/before");
+        limit.budgets(List.of());
+        assertTrue(write(create("/large", LIMIT)));
+        setLimit();
+
+        assertTrue(takeLocks("/after") > 50);
+    }
+
+    @Test
     void theReserveForSessionsReturnsOnceTheDataHasBeenWithinTheLimit() {
         assertTrue(openSessions(0) > 2_000);
         limit.budgets(List.of(new Budget(10 * LIMIT, HeapLayout.COMPACT)));

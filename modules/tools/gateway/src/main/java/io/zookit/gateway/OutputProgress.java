@@ -5,12 +5,10 @@ final class OutputProgress {
     /** A client is stalled if each sample within this time has found it behind. */
     private static final int STALL_MILLIS = 500;
 
-    /** Less output may only be waiting for the end of the event loop's cycle. */
-    private static final int BACKLOG_BYTES = 64 << 10;
-
     private static final long NEVER = Long.MAX_VALUE;
 
     private long sentBytes;
+    private long sampledSentBytes;
     private long writtenBytes;
     private long writtenMillis;
     private long behindMillis = NEVER;
@@ -32,7 +30,9 @@ final class OutputProgress {
         boolean read = written && (hadBacklog || isHeld);
         writtenBytes = sentBytes - pendingBytes;
         writtenMillis = written || pendingBytes == 0 ? now : writtenMillis;
-        hadBacklog = pendingBytes > (written ? BACKLOG_BYTES : 0);
+        // Newer output may only be waiting for the end of the event loop's cycle.
+        hadBacklog = writtenBytes < sampledSentBytes;
+        sampledSentBytes = sentBytes;
         behindMillis = isBehind && hadBacklog ? Math.min(behindMillis, now) : NEVER;
         stalled = behindMillis <= now - STALL_MILLIS;
         return read;

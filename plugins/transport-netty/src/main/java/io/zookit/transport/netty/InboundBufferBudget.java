@@ -28,8 +28,11 @@ final class InboundBufferBudget {
     /** The stall time that always applies, however many connections are waiting. */
     private static final long STALL_NANOS_MIN = 200_000_000;
 
-    /** A connection that holds up to this much may use the reserve, which adds half to the budget. */
+    /** A connection that holds up to this much may use the reserve. */
     private static final int SMALL_BYTES = 64 * 1024;
+
+    /** The reserve is as large as the budget, up to this size. */
+    private static final int RESERVE_BYTES_MAX = 8 << 20;
 
     private final long bytesMax;
     private final LongSupplier clockNanos;
@@ -102,7 +105,8 @@ final class InboundBufferBudget {
      * later.
      */
     boolean mayRead(Reader reader) {
-        boolean fitsReserve = reader.heldBytes() <= SMALL_BYTES && usage.bytes - bytesMax < bytesMax / 2;
+        boolean fitsReserve =
+                reader.heldBytes() <= SMALL_BYTES && usage.bytes - bytesMax < Math.min(bytesMax, RESERVE_BYTES_MAX);
         if (!isFull() || fitsReserve || finishing.containsKey(reader)) {
             waiting.remove(reader);
             return true;

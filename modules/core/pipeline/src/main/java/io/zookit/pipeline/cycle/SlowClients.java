@@ -90,7 +90,7 @@ public final class SlowClients implements TimedTask {
         if (activity.completedBytes != connection.memory().releasedBytes()) {
             activity.completedBytes = connection.memory().releasedBytes();
             sessions.markActive(connection);
-        } else if (nowMillis - activity.touchedMillis >= session.timeoutMillis() / 3 * 2) {
+        } else if (nowMillis - activity.touchedMillis >= session.timeoutMillis() * 2L / 3) {
             close(connection, "its next request has waited for memory for two thirds of the session timeout");
         }
     }

@@ -49,9 +49,10 @@ public record HeapSettings(
         if (dataBytes() == 0) {
             return List.of();
         }
-        DataLimit.Budget whole = isDataPooled()
-                ? new DataLimit.Budget(dataBytes(), layout(), budget.dataReserveBytes())
-                : new DataLimit.Budget(dataBytes(), layout());
+        DataLimit.Budget whole = new DataLimit.Budget(dataBytes(), layout());
+        if (isDataPooled() || whole.reserveBytes() > budget.dataReserveBytes()) {
+            whole = new DataLimit.Budget(dataBytes(), layout(), budget.dataReserveBytes());
+        }
         return List.of(whole.minus(withheldBytes(demandBytes)));
     }
 }

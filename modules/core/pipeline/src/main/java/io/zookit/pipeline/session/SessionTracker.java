@@ -169,7 +169,6 @@ public final class SessionTracker implements TimedTask {
         for (int i = 0; i < activeConnections.size(); i++) {
             ClientConnection connection = activeConnections.get(i);
             connection.activity().inThisCycle = false;
-            connection.activity().touchedMillis = NANOSECONDS.toMillis(nowNanos);
             touch(connection, nowNanos);
         }
         activeConnections.clear();
@@ -181,6 +180,7 @@ public final class SessionTracker implements TimedTask {
         if (session == null || session.isClosing() || session.connection() != connection) {
             return;
         }
+        connection.activity().touchedMillis = NANOSECONDS.toMillis(nowNanos);
         if (session.isLocal() || role.leads()) {
             expiry.touch(session.id(), session.timeoutMillis(), NANOSECONDS.toMillis(nowNanos));
         }

@@ -329,11 +329,18 @@ class RequestSchedulerTest {
     }
 
     @Test
-    void aPausedClientKeepsItsSession() {
+    void aPausedClientIsNotRenewedAndIsClosedBeforeItsSessionExpires() {
         Client client = open();
+        fixture.tracker.touch(client.connection, fixture.clock.monotonicNanos());
         paused.awaitMemory(client.connection, MEGABYTE);
+        fixture.clock.forward(client.connection.session().timeoutMillis() * 2L / 3 - 100);
         cycle();
-        assertTrue(client.connection.activity().inThisCycle);
+        assertFalse(client.connection.activity().inThisCycle);
+        assertFalse(client.transport.isClosed());
+
+        fixture.clock.forward(100);
+        cycle();
+        assertTrue(client.transport.isClosed());
     }
 
     @Test

@@ -36,7 +36,7 @@ class AdmissionMutantsTest {
                 arguments(
                         OPERABLE,
                         new Edit("operation", "DataLimit", "znodeReserve.usedAt(level)", "level - budget.bytes")),
-                arguments(OPERABLE, new Edit("operation", "DataLimit", "sessionReserve.usedAt(", "(")),
+                arguments(OPERABLE, new Edit("operation", "DataLimit", "sessions - sessionsAtLimit", "sessions")),
                 arguments(EVIDENCE, new Edit("pipeline", "SlowClients", "activity.completedBytes != ", "-1 != ")),
                 arguments(
                         SLOW_SENDER,

@@ -25,7 +25,7 @@ final class MemoryReport {
         row(out, budget.replicationBytes(), "replication and synchronization");
         row(out, 2 * budget.recentHistoryBytes(), "recent transactions and changes");
         row(out, budget.collectorBytes(), "garbage and the server itself");
-        row(out, budget.inputBufferBytes(), "direct memory for arriving requests");
+        row(out, 2 * budget.inputBufferBytes(), "direct memory for arriving requests");
         out.flush();
     }
 

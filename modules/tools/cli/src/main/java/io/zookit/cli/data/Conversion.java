@@ -42,6 +42,7 @@ final class Conversion {
             StoredValues.SESSION_SECRET,
             StoredValues.UNSYNCED,
             StoredValues.COMMITTED,
+            StoredValues.VOTER_LIMITS,
             StoredValues.POSITION);
 
     private final ToolContext context;

@@ -16,8 +16,8 @@ import java.util.Set;
  * reserves its announced length before the rest is read. Reservations are granted in order of arrival.
  *
  * <p>A slow frame must not keep others waiting. It gives up its reservation, and is then charged only for the bytes that have
- * arrived, in a separate budget. When that budget overflows, the senders that have been slow for longest are reported, so
- * that they can be disconnected.
+ * arrived, in a separate budget. When that budget overflows, the senders of which the least has arrived are reported, so
+ * that they can be disconnected. The others then finish, even if those try again.
  *
  * <p>Thread-safe.
  */
@@ -189,7 +189,7 @@ final class ArrivingFrames {
             }
         }
         // Complete frames only wait for the server, so they are no reason to close a connection.
-        slow.sort(Comparator.comparingInt(frame -> -frame.slowChecks));
+        slow.sort(Comparator.comparingInt(frame -> frame.receivedBytes));
         List<ClientConnection> closing = new ArrayList<>();
         for (Frame frame : slow) {
             if (slowBytes - completeBytes > memory.slowFrameBytesMax(frame.isDirect)) {

@@ -105,17 +105,16 @@ class ArrivingFramesTest {
     }
 
     @Test
-    void theSenderThatHasBeenSlowForLongestIsClosedWhenTheSlowFramesOverflow() {
+    void theSenderOfWhichTheLeastHasArrivedIsClosedWhenTheSlowFramesOverflow() {
         ClientConnection third = slowSenders().get(2);
         assertTrue(frames.admit(second, HUGE, HUGE - 1, true));
-        check(5);
-        assertTrue(frames.admit(first, HUGE, HUGE - 1, true));
+        assertTrue(frames.admit(third, HUGE, 5 * MEGABYTE, true));
         assertEquals(List.of(), check(100));
 
-        assertFalse(frames.admit(third, HUGE, 5 * MEGABYTE, true));
-        assertEquals(List.of(third), frames.waiting());
-        assertEquals(List.of(second), check(1));
-        assertEquals(List.of(third), admitWaiting());
+        assertFalse(frames.admit(first, HUGE, HUGE - 1, true));
+        assertEquals(List.of(first), frames.waiting());
+        assertEquals(List.of(third), check(1));
+        assertEquals(List.of(first), admitWaiting());
     }
 
     @Test
