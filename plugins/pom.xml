@@ -108,6 +108,28 @@
             </plugins>
         </pluginManagement>
         <plugins>
+            <!-- Otherwise the previous version of an upgraded library would remain. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-clean-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>plugin-directory</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>clean</goal>
+                        </goals>
+                        <configuration>
+                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                            <filesets>
+                                <fileset>
+                                    <directory>${project.build.directory}/plugin</directory>
+                                </fileset>
+                            </filesets>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <!-- The packaging contract checks the built directory, so it runs after the package phase. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

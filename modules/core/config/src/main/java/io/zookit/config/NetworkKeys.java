@@ -263,7 +263,8 @@ final class NetworkKeys {
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
                     "The maximum heap for znodes and sessions. A write that adds more fails with"
-                            + " APIError (-100). The smallest limit among the voters applies; -1 means the"
+                            + " APIError (-100). Watches and connections can lower it."
+                            + " The smallest limit among the voters applies; -1 means the"
                             + " memory pool without its reserves, and 0 no limit."),
             prefixed(
                     "limits.ignoreDisconnectedVoters",

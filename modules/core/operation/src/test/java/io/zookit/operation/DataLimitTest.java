@@ -210,11 +210,13 @@ class DataLimitTest {
 
     @Test
     void theSessionsThatExistedAtTheLimitCanReturnAfterAnOutage() {
-        fill(i -> create("/n" + i, 1_000));
+        limit.budgets(List.of());
+        assertTrue(write(create("/large", 3_000_000)));
+        setLimit();
         limit.update(tree, 4_700);
         limit.update(tree, 0);
 
-        assertEquals(4_700 + RESERVE / 512, openSessions(0), 10);
+        assertEquals(4_700 + RESERVE / 512, openSessions(0));
     }
 
     @Test
@@ -222,7 +224,7 @@ class DataLimitTest {
         fill(i -> create("/n" + i, 1_000));
         takeLocks("/before");
         limit.budgets(List.of());
-        assertTrue(write(create("/large", LIMIT)));
+        assertTrue(write(create("/large", 3_000_000)));
         setLimit();
 
         assertTrue(takeLocks("/after") > 50);

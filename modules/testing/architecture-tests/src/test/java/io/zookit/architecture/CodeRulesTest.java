@@ -194,7 +194,8 @@ class CodeRulesTest {
                         "io.zookit.moves..",
                         "io.zookit.diagnostics..")
                 .should()
-                .beDeclaredInClassesThat(named("io.zookit.pipeline.state.ReplicaState"))
+                // An EarlierTree exists only during one read.
+                .beDeclaredInClassesThat(named("io.zookit.pipeline.state.ReplicaState", "io.zookit.moves.EarlierTree"))
                 .check(CLASSES);
     }
 

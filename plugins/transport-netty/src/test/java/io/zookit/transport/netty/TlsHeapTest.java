@@ -136,7 +136,9 @@ class TlsHeapTest {
 
     /** The margins allow for tables that grow during a small sample. */
     private static void assertNear(int charged, long measured) {
-        assertTrue(measured <= charged * 5 / 4 && measured >= charged / 2, "charged " + charged + ", measured " + measured);
+        assertTrue(
+                measured <= charged * 5 / 4 && measured >= charged / 2,
+                "charged " + charged + ", measured " + measured);
     }
 
     private long bytesOfEach(Executable connect) throws Throwable {
