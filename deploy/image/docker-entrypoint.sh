@@ -84,5 +84,7 @@ if [ "${1:-}" = zkServer.sh ]; then
     echo "${ZOO_MY_ID:-1}" > "$ZOO_DATA_DIR/myid"
   fi
   serve_found_data
+  # Probes arrive from outside the container.
+  export SERVER_JVMFLAGS="-Dzookeeper.admin.remoteProbes=true ${SERVER_JVMFLAGS:-}"
 fi
 exec "$@"

@@ -86,7 +86,7 @@ is_enabled() {
 
 # Whether clients must authenticate, and can do so with a certificate.
 requires_certificate() {
-  ! is_enabled sessionRequireClientSASLAuth && is_enabled enforce.auth.enabled && [ -n "$(configured ssl.trustStore.location)" ] &&
+  ! is_enabled sessionRequireClientSASLAuth && is_enabled enforce.auth.enabled && [ -n "$(configured ssl.trustStore.location)$(configured ssl.server.trustStore.location)" ] &&
     [[ ",$(configured enforce.auth.schemes | tr -d '[:space:]')," == *,x509,* ]]
 }
 

@@ -119,6 +119,7 @@ omitted=""
 number=0
 while IFS= read -r line || [ -n "$line" ]; do
   number=$((number + 1))
+  line="${line#$'\xef\xbb\xbf'}"
   name="$(sed 's/#.*//; s/^[[:space:]]*//; s/[[:space:]]*$//' <<< "$line")"
   [ -n "$name" ] || continue
   case "$name" in

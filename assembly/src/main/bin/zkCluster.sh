@@ -276,6 +276,7 @@ client_of() {
 
 # Prints the console URL of each running server that has an admin port.
 print_consoles() {
+  [ -d "${ZOOPLUGINDIR:-$bin/../plugins}/console" ] || return 0
   local number config port scheme
   for number in $(existing); do
     config="$(config_of "$number")"
@@ -365,6 +366,8 @@ directory="$(CDPATH= cd "$directory" && pwd -P)" || exit 1
 saved_gateway_port="$(cat "$directory/gateway/port" 2> /dev/null)"
 if [ -n "$gateway_port" ] && [ "$gateway_port" != "$saved_gateway_port" ]; then
   [ "$verb" = start ] || usage "Only start can add a gateway or change its port."
+  compgen -G "${ZOOLIBDIR:-$bin/../lib}/zookit-session-moves-*.jar" > /dev/null ||
+    usage "A gateway needs the module session-moves, which this distribution omits."
   ! gateway_is_running || usage "The gateway is running on port $saved_gateway_port: run stop first."
 fi
 if [ "${#numbers[@]}" -eq 0 ]; then

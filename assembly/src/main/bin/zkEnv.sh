@@ -65,6 +65,21 @@ if [ -f "$ZOOCFGDIR/java.env" ]; then
   fi
 fi
 
+# Warns about the environment files beside the given configuration files that were not read. They may hold security settings, but they are programs,
+# so only those in the configuration directory are run.
+name_unread_environment() {
+  local file directory name
+  for file; do
+    case "$file" in */*) directory="${file%/*}" ;; *) directory=. ;; esac
+    for name in zookeeper-env.sh java.env; do
+      if [ -f "$file" ] && [ -f "$directory/$name" ] && [ ! "$directory/$name" -ef "$ZOOCFGDIR/$name" ]; then
+        echo "WARNING: $directory/$name is not read, so its settings, including those for security, have no effect." \
+          "To read it, pass --config $directory as the first option." >&2
+      fi
+    done
+  done
+}
+
 # The value of a key in a file of properties: the last one counts, as for the server. A byte-order mark and the zeros of UTF-16 are
 # passed over, and a letter behind a backslash is what it is for the server.
 property() {

@@ -39,12 +39,25 @@ if [ -n "${2:-}" ]; then
   esac
 fi
 
-# True when the process in the pid file lives and, where that can be seen, is a Zookit or ZooKeeper server: after a reboot another process may have its
-# number. That of another user cannot be signalled, and lives all the same.
+# Returns whether a process has been started with a configuration file for another data directory than the one that holds the pid file.
+runs_other_configuration() {
+  local file directory
+  [ -z "${pid_file_given:-}" ] && [ -n "$ZOO_DATADIR" ] || return 1
+  file="$(tr '\0' '\n' < "/proc/$1/cmdline" | tail -n 1)"
+  case "$file" in /*) ;; *) file="/proc/$1/cwd/$file" ;; esac
+  [ -f "$file" ] && [ ! "$file" -ef "$ZOOCFG" ] || return 1
+  directory="$(property dataDir "$file")"
+  case "$directory" in "") return 1 ;; /*) ;; *) directory="/proc/$1/cwd/$directory" ;; esac
+  [ -d "$directory" ] && [ ! "$directory" -ef "$ZOO_DATADIR" ]
+}
+
+# True when the process in the pid file lives and, where that can be seen, is this server: after a crash or a reboot, another process or a thread may
+# have its number. That of another user cannot be signalled, and lives all the same.
 server_lives() {
   local pid
   [ -f "$ZOOPIDFILE" ] && pid="$(cat "$ZOOPIDFILE")" && [ -n "$pid" ] && { kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; } || return 1
   if [ -r "/proc/$pid/cmdline" ]; then
+    grep -qsx "Tgid:[[:space:]]*$pid" "/proc/$pid/status" && ! runs_other_configuration "$pid" || return 1
     tr '\0' ' ' < "/proc/$pid/cmdline" | grep -qE 'io\.zookit\.|org\.apache\.zookeeper\.server\.' ||
       # Apache ZooKeeper may have been started through a wrapper class or an argument file.
       [ -n "$(find "/proc/$pid/fd" -lname '*/version-2/log.*' 2> /dev/null)" ]
@@ -531,6 +544,9 @@ else
 fi
 ZOO_LOG_FILE="${ZOO_LOG_FILE:-zookeeper-${USER:-$(id -un)}-server-$HOSTNAME.log}"
 
+case "$verb" in
+  *start* | print-cmd) name_unread_environment "$ZOOCFG" ;;
+esac
 case "$verb:$ZOOCFG" in
   *start*:*/zoo_sample.cfg)
     echo "The sample configuration is used: copy it to $(dirname "$ZOOCFG")/zoo.cfg to customize it." >&2

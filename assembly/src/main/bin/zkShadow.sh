@@ -40,24 +40,24 @@ esac
 # On a member's machine, these variables may refer to that member.
 unset ZOOCFGDIR ZOOPIDFILE ZOO_LOG_FILE ZOO_DATADIR_AUTOCREATE_DISABLE JMXPORT
 member_server_flags="${SERVER_JVMFLAGS:-}" member_flags="${JVMFLAGS:-}"
-export SERVER_JVMFLAGS="${SHADOW_JVMFLAGS:-}" JVMFLAGS=""
+# The JVM would write a heap dump or a crash report into the working directory.
+export SERVER_JVMFLAGS="-XX:-HeapDumpOnOutOfMemoryError -XX:+ErrorFileToStderr ${SHADOW_JVMFLAGS:-}" JVMFLAGS=""
 umask 077
 export ZOOCFG=zoo.cfg ZOO_LOG_DIR="$directory/logs"
 
-# Prints the system properties in the environment and in the member's zookeeper-env.sh and java.env, one per line.
+# Prints the system properties that a server with the member's configuration directory would get, one per line.
 # The heap size becomes limits.heapBytes.
 member_properties() (
   SERVER_JVMFLAGS="$member_server_flags" JVMFLAGS="$member_flags"
-  for file in zookeeper-env.sh java.env; do
-    # shellcheck source=/dev/null
-    [ -z "$member_directory" ] || [ ! -f "$member_directory/$file" ] || ZOOCFGDIR="$member_directory" . "$member_directory/$file" >&2
-  done
-  read -r -d '' -a flags <<< "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-}"
-  if [[ "-Xmx${ZK_SERVER_HEAP:-1000}m ${flags[*]}" =~ .*-Xmx([0-9]+)([kKmMgG]?) ]]; then
-    case "${BASH_REMATCH[2]}" in [kK]) bits=10 ;; [mM]) bits=20 ;; [gG]) bits=30 ;; *) bits=0 ;; esac
-    echo "-Dzookeeper.limits.heapBytes=$((10#${BASH_REMATCH[1]} << bits))"
-  fi
-  printf '%s\n' "${flags[@]}" | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security)\.'
+  ZOOBINDIR="$bin" ZOOCFGDIR="${member_directory:-/dev/null}" user_flags=() heap_megabytes=0
+  export ZOOBINDIR ZOOCFGDIR
+  # shellcheck source=/dev/null
+  . "$bin/zkEnv.sh" >&2
+  read_flags "$SERVER_JVMFLAGS $JVMFLAGS"
+  inspect_user_flags
+  echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes << 20))"
+  printf '%s\n' "${user_flags[@]}" | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security|com\.sun\.net\.ssl)\.' |
+    sed "/[[:space:]]/s/.*/'&'/"
 )
 
 is_running() {
@@ -72,10 +72,10 @@ configure() {
   fi
   properties="$(member_properties)"
   JVMFLAGS="$properties" "$bin/zkTool.sh" --config "$directory" shadow init --dir "$directory" "${arguments[@]}" || exit
-  # Later commands need the same heap and Kerberos configuration.
+  # Later commands need the same heap, Kerberos configuration and revocation checks.
   # shellcheck disable=SC2016
   printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%s}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
-    "${ZK_SERVER_HEAP:-}" "$(grep '^-Djava\.security\.krb5' <<< "$properties")" > "$directory/zookeeper-env.sh"
+    "${ZK_SERVER_HEAP:-}" "$(grep -E '^-D(java\.security\.krb5|com\.sun\.net\.ssl)' <<< "$properties")" > "$directory/zookeeper-env.sh"
   echo "$directory" > "$directory/location"
 }
 

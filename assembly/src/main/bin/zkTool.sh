@@ -21,6 +21,10 @@ if [ $# -eq 0 ]; then
 elif [ "$*" = "help takeover" ]; then
   set -- takeover --help
 fi
+for argument; do
+  # A location of data has the form STORAGE:FILE.
+  case "$argument" in *.cfg | *.conf | *.properties) [ "$1" = shadow ] || name_unread_environment "${argument#*:}" ;; esac
+done
 java_command=("$JAVA")
 # Java prints its warnings on standard output, which may carry a backup.
 [ "$1" != backup ] || java_command+=("-Xlog:all=off:stdout" "-Xlog:all=warning:stderr" "-XX:+DisplayVMOutputToStderr")
@@ -46,7 +50,7 @@ if [ "$1" = check-config ]; then
   read_flags "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do
     case "$flag" in
-      -Dzookeeper.* | -Djute.* | -Dreadonlymode.* | -Dznode.* | -Djava.security.*) flags+=("$flag") ;;
+      -Dzookeeper.* | -Djute.* | -Dreadonlymode.* | -Dznode.* | -Djava.security.* | -Dcom.sun.net.ssl.*) flags+=("$flag") ;;
       *) ! is_memory_flag "$flag" || flags+=("$flag") ;;
     esac
   done

@@ -38,6 +38,8 @@ final class AdminPages {
     /** A command that succeeds if and only if the server is serving clients. */
     private static final String SERVES = "ruok";
 
+    private static final Set<String> PROBES = Set.of(SERVES, "is_read_only", "isro");
+
     /** The commands that change state, besides the {@link StateCommands}. */
     private static final Set<String> MUTATING =
             Set.of("connection_stat_reset", "observer_connection_stat_reset", "set_trace_mask", "stat_reset");
@@ -67,6 +69,18 @@ final class AdminPages {
         this.health = new HealthPages(server);
         this.list = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         this.isLocal = isLocal;
+    }
+
+    /** Responds to a client that may use only the health checks. */
+    HttpAnswer answerProbe(HttpRequest request) {
+        boolean isProbe = request.path().startsWith(list + "/") && PROBES.contains(name(request));
+        return health.answer(request)
+                .orElseGet(
+                        () -> isProbe
+                                ? command(request)
+                                : HttpAnswer.text(
+                                        FORBIDDEN,
+                                        "only health checks are served on this address; to serve all commands, set admin.serverAddress=0.0.0.0\n"));
     }
 
     HttpAnswer answer(HttpRequest request) {

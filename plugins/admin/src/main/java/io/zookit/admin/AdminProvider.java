@@ -24,6 +24,7 @@ public final class AdminProvider implements ManagementProvider {
     private static final List<Setting> OWN = List.of(
             Setting.standard("host", "admin.serverAddress"),
             Setting.standard("hostNames", "admin.hostNames"),
+            Setting.standard("remoteProbes", "admin.remoteProbes").withDefault("false"),
             Setting.standard("port", "admin.serverPort"),
             Setting.standard("path", "admin.commandURL"),
             Setting.standard("requestMillis", "admin.idleTimeout"),
@@ -54,14 +55,17 @@ public final class AdminProvider implements ManagementProvider {
         if (!path.startsWith("/")) {
             throw settings.invalid("path", "expected a path that begins with a slash");
         }
+        String host = settings.text("host").orElseThrow();
+        boolean remoteProbes = settings.flag("remoteProbes")
+                && List.of("127.0.0.1", "localhost").contains(host);
         PluginPort.Place place = new PluginPort.Place(
-                settings.text("host").orElseThrow(),
+                remoteProbes ? "0.0.0.0" : host,
                 (int) settings.number("port", 0, PORT_MAX),
                 settings.number("requestMillis", 1, Integer.MAX_VALUE));
         PluginPort port =
                 new PluginPort(place, encryption(settings), TLS, context, LoggerFactory.getLogger(AdminServer.class));
         context.measure("insecure_admin_count", port::plainClients);
-        return new AdminServer(port, commands(context), CrossSiteGuard.of(settings), path);
+        return new AdminServer(port, commands(context), CrossSiteGuard.of(settings), path, remoteProbes);
     }
 
     private static StateCommands commands(PluginContext context) {

@@ -4,18 +4,23 @@ import io.zookit.http.PluginPort;
 import io.zookit.spi.management.ManagementPlugin;
 import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
+import io.zookit.spi.transport.PeerFacts;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The admin server: the HTTP port that serves admin commands. */
 final class AdminServer implements ManagementPlugin {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
     private static final String REMEDY = "set admin.serverAddress and admin.serverPort, or admin.enableServer=false";
 
     private final PluginPort port;
     private final StateCommands commands;
     private final CrossSiteGuard guard;
     private final String path;
+    private final boolean remoteProbes;
     private final HistoryPages history;
 
     /**
@@ -24,8 +29,10 @@ final class AdminServer implements ManagementPlugin {
      * @param commands the commands that export or replace all data
      * @param guard rejects requests that pages of other sites trigger
      * @param path the URL path of the command list
+     * @param remoteProbes whether the port is open on all addresses, but serves only health checks beyond loopback
      */
-    AdminServer(PluginPort port, StateCommands commands, CrossSiteGuard guard, String path) {
+    AdminServer(PluginPort port, StateCommands commands, CrossSiteGuard guard, String path, boolean remoteProbes) {
+        this.remoteProbes = remoteProbes;
         this.port = port;
         this.commands = commands;
         this.guard = guard;
@@ -45,7 +52,24 @@ final class AdminServer implements ManagementPlugin {
         if (pages.hasConsole()) {
             port.announce("Web console", AdminPages.CONSOLE);
         }
-        port.open(new PluginPort.Offer("admin commands", path, REMEDY), pages::answer, pages::isBulk);
+        // Container tests wait for this message of Apache ZooKeeper.
+        port.onOpen(address -> LOG.info(
+                "Started AdminServer on address {}, port {} and command URL {}",
+                address.getHostString(),
+                address.getPort(),
+                path));
+        port.open(
+                new PluginPort.Offer("admin commands", path, REMEDY),
+                request -> remoteProbes && !isOnLoopback(request.client())
+                        ? pages.answerProbe(request)
+                        : pages.answer(request),
+                pages::isBulk);
+    }
+
+    /** A proxy on the same host may connect from loopback, but then uses another address of the port. */
+    private static boolean isOnLoopback(PeerFacts client) {
+        return client.remoteAddress().getAddress().isLoopbackAddress()
+                && client.localAddress().getAddress().isLoopbackAddress();
     }
 
     /**
@@ -54,7 +78,7 @@ final class AdminServer implements ManagementPlugin {
      */
     private boolean isLocal() {
         InetSocketAddress address = port.address();
-        return address == null || address.getAddress().isLoopbackAddress();
+        return remoteProbes || address == null || address.getAddress().isLoopbackAddress();
     }
 
     /** Returns the bound address, or {@code null} if the port is not listening. */

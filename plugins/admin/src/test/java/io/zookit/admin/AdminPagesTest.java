@@ -278,4 +278,16 @@ class AdminPagesTest {
                 200,
                 open.answer(request("GET", "/commands/ruok", Map.of(), headers)).status());
     }
+
+    @ParameterizedTest
+    @CsvSource({"/commands/ruok, 200", "/commands/dump, 403", "/commands/snapshot, 403", "/commands, 403", "/shown, 403"
+    })
+    void aRemoteProbeGetsOnlyTheHealthChecks(String path, int status) {
+        AdminPages standard = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> true);
+
+        assertEquals(
+                status,
+                standard.answerProbe(request("GET", path, Map.of(), Map.of("host", "zk1:8080")))
+                        .status());
+    }
 }

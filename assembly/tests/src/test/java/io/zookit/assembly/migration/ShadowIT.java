@@ -110,7 +110,7 @@ class ShadowIT {
                 .openStream()) {
             assertTrue(Client.text(page.readAllBytes()).contains("<html"));
         }
-        assertEquals(403, historyStatus(shadow, "ip"));
+        assertEquals(401, historyStatus(shadow, "ip"), "being local proves nothing");
         assertEquals(403, historyStatus(shadow, "digest ann:secret"));
         assertEquals(200, historyStatus(shadow, "digest admin:secret"));
         assertEquals(zxid, Shadow.zxid(leader.word("srvr")));

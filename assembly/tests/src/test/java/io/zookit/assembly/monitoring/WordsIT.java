@@ -250,6 +250,8 @@ class WordsIT {
     static String form(String answer) {
         return answer.replaceAll("(?m)^(Zookeeper version: |zookeeper.version=)3\\.9\\.6-\\S.*$", "$1V")
                 .replaceAll("(?m)^(host\\.name|java\\.[a-z.]+|user\\.[a-z.]+|dataDir|dataLogDir)=.*$", "$1=TEXT")
+                // ZooKeeper 3.10 has renamed these values, and Zookit reports both names.
+                .replaceAll("(?m)^(os|jvm)\\.memory\\..*\n", "")
                 .replaceAll("(?m)^[0-9a-f]+: ", "H: ")
                 .replaceAll("lop=[A-Z]+", "lop=OP")
                 .replaceAll("/127\\.0\\.0\\.1:\\d+", "/A")

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -191,6 +192,44 @@ class ScriptSurroundingsIT {
         } finally {
             if (Files.exists(pidFile)) {
                 ProcessHandle.of(Long.parseLong(Files.readString(pidFile))).ifPresent(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+
+    @Test
+    void anEnvironmentFileThatIsNotReadIsNamed() throws Exception {
+        String file = configure("dataDir=" + directory, "clientPort=2181");
+        Files.writeString(directory.resolve("java.env"), "SERVER_JVMFLAGS=-Dzookeeper.skipACL=yes\n");
+        String server = distribution.script().toString();
+        String tool = distribution.script().resolveSibling("zkTool.sh").toString();
+        String warning = directory.resolve("java.env") + " is not read";
+
+        assertTrue(
+                run(0, directory, Map.of(), List.of(server, "print-cmd", file)).contains(warning));
+        assertTrue(run(0, directory, Map.of(), List.of(tool, "check-config", "--config-only", file))
+                .contains(warning));
+        String read =
+                run(0, directory, Map.of(), List.of(tool, "--config", ".", "check-config", "--config-only", file));
+        assertTrue(read.contains("NO ACL IS CHECKED") && !read.contains(warning), read);
+    }
+
+    @Test
+    void aStalePidFileDoesNotStopAnotherServer() throws Exception {
+        String file = configure("dataDir=" + directory, "clientPort=2181");
+        try (Server other = Server.start(distribution, Files.createDirectory(directory.resolve("other")), Map.of())) {
+            long pid = other.process().pid();
+            long thread;
+            try (Stream<Path> tasks = Files.list(Path.of("/proc/" + pid + "/task"))) {
+                thread = tasks.mapToLong(
+                                task -> Long.parseLong(task.getFileName().toString()))
+                        .filter(id -> id != pid)
+                        .min()
+                        .orElseThrow();
+            }
+            for (long number : List.of(pid, thread)) {
+                Files.writeString(directory.resolve("zookeeper_server.pid"), Long.toString(number));
+                run(0, directory, Map.of(), List.of(distribution.script().toString(), "stop", file));
+                assertTrue(Server.word(other.port(), "srvr").contains("Mode: standalone"));
             }
         }
     }

@@ -50,6 +50,10 @@ public enum TlsOption {
             String file = files.apply(each);
             if (file != null && !file.isEmpty()) {
                 applied.put(each.property, file);
+                if (each == CERT) {
+                    // This store would take precedence.
+                    applied.remove("zookeeper.ssl.client.keyStore.location");
+                }
                 applied.put("zookeeper.client.secure", "true");
             }
         }

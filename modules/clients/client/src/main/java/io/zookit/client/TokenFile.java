@@ -1,7 +1,7 @@
 package io.zookit.client;
 
+import io.zookit.model.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,6 @@ public final class TokenFile {
     static final int BYTES_MAX = 64 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);
-    private static final String BYTE_ORDER_MARK = "\\xef\\xbb\\xbf";
     private static final long POLL_MILLIS = 500;
 
     private final Path file;
@@ -91,19 +91,14 @@ public final class TokenFile {
 
     /** Opens the file by name each time, because Kubernetes replaces a symbolic link to renew it. */
     private static byte[] read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(BYTES_MAX + 1);
-            if (content.length > BYTES_MAX) {
-                throw new IOException("it exceeds " + BYTES_MAX + " bytes");
-            }
-            String text = new String(content, StandardCharsets.ISO_8859_1)
-                    .replaceFirst("^" + BYTE_ORDER_MARK, "")
-                    .strip();
-            if (text.isEmpty()) {
-                throw new IOException("it is empty");
-            }
-            return text.getBytes(StandardCharsets.ISO_8859_1);
+        String text = TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1, UnaryOperator.identity());
+        if (text.length() > BYTES_MAX) {
+            throw new IOException("it exceeds " + BYTES_MAX + " bytes");
         }
+        if (text.isBlank()) {
+            throw new IOException("it is empty");
+        }
+        return text.strip().getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the scheme in which the token is sent. */

@@ -5,9 +5,11 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -280,6 +282,7 @@ final class ConfigChecks {
             return;
         }
         checkTtlIds(ensemble);
+        checkLowBytes(ensemble);
         int voters = ensemble.voterCount();
         boolean alone = voters == 1 && config.standaloneEnabled();
         if (voters == 0 || (alone && ensemble.members().size() > 1)) {
@@ -311,6 +314,21 @@ final class ConfigChecks {
                         member.entry(),
                         "with extendedTypesEnabled=true a server id must be at most " + TTL_SERVER_ID_MAX
                                 + ". Change the id here and in the myid file."));
+            }
+        }
+    }
+
+    /** A session id holds only the lowest byte of the server id. */
+    private void checkLowBytes(Ensemble ensemble) {
+        Map<Long, Long> owners = new HashMap<>();
+        for (Member member : ensemble.members().values()) {
+            Long other = owners.putIfAbsent(member.id() & 0xff, member.id());
+            if (other != null) {
+                problems.add(Problem.warning(
+                        member.entry(),
+                        "the ids " + other + " and " + member.id()
+                                + " have the same lowest byte, so these members can issue the same"
+                                + " session ids, and writes of local sessions fail. Use ids from 1 to 254."));
             }
         }
     }

@@ -36,6 +36,7 @@ public record Key(
             "snapshot.afterRestart",
             "gateway.",
             "admin.hostNames",
+            "admin.remoteProbes",
             "auth.timeoutMillis");
 
     /**

@@ -6,6 +6,7 @@ import static io.zookit.config.ValueForm.CLASS;
 import static io.zookit.config.ValueForm.COUNT;
 import static io.zookit.config.ValueForm.DECIMAL;
 import static io.zookit.config.ValueForm.MILLIS;
+import static io.zookit.config.ValueForm.OWN_SWITCH;
 import static io.zookit.config.ValueForm.PORT;
 import static io.zookit.config.ValueForm.SWITCH;
 import static io.zookit.config.ValueForm.TEXT;
@@ -45,6 +46,13 @@ final class MonitoringKeys {
                             "",
                             "Host names, separated by commas, under which browsers may reach the admin server"
                                     + " besides localhost and IP addresses, such as that of a reverse proxy.")
+                    .ofPlugin(),
+            prefixed(
+                            "admin.remoteProbes",
+                            OWN_SWITCH,
+                            false,
+                            "If the admin server is on loopback, also serves its health checks, and nothing else, on all"
+                                    + " other addresses.")
                     .ofPlugin(),
             prefixed("admin.httpVersion", COUNT, 11, "The HTTP version of the admin server.")
                     .without(ONE_HTTP),

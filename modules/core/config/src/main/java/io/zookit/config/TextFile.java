@@ -1,11 +1,10 @@
 package io.zookit.config;
 
 import io.zookit.model.Escapes;
+import io.zookit.model.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +19,6 @@ import java.util.stream.Collectors;
  * and UTF-32.
  */
 final class TextFile {
-    /** The maximum file size, which is far larger than any real configuration. */
-    static final int BYTES_MAX = 16 << 20;
 
     private TextFile() {}
 
@@ -31,46 +28,7 @@ final class TextFile {
      * @throws IOException if the file is unreadable, too large or not text
      */
     static String read(Path file) throws IOException {
-        byte[] bytes;
-        try (InputStream input = Files.newInputStream(file)) {
-            bytes = input.readNBytes(BYTES_MAX + 1);
-        }
-        if (bytes.length > BYTES_MAX) {
-            throw new IOException(
-                    "it is larger than " + (BYTES_MAX >> 20) + " MB, which is too large for a configuration file");
-        }
-        return decoded(bytes);
-    }
-
-    /** Decodes the content of a file. */
-    static String decoded(byte[] bytes) throws IOException {
-        if (begins(bytes, 0xef, 0xbb, 0xbf)) {
-            return new String(bytes, 3, bytes.length - 3, StandardCharsets.ISO_8859_1);
-        }
-        if (begins(bytes, 0xff, 0xfe, 0, 0) || begins(bytes, 0, 0, 0xfe, 0xff)) {
-            return strict(bytes, Charset.forName("UTF-32"));
-        }
-        if (begins(bytes, 0xff, 0xfe) || begins(bytes, 0xfe, 0xff)) {
-            return strict(bytes, StandardCharsets.UTF_16);
-        }
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (text.indexOf('\0') < 0) {
-            return text;
-        }
-        // No byte order mark. An ASCII character in UTF-16 has a zero byte, whose position gives the byte order.
-        return strict(bytes, bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
-    }
-
-    private static String strict(byte[] bytes, Charset encoding) throws IOException {
-        try {
-            String text = encoding.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            if (text.indexOf('\0') < 0) {
-                return escaped(text);
-            }
-        } catch (CharacterCodingException malformed) {
-            // Fall through to the exception below, which also covers text that contains NUL characters.
-        }
-        throw new IOException("it contains binary data. Save the file as plain text, in UTF-8 or ASCII");
+        return TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1, TextFile::escaped);
     }
 
     /**
@@ -85,15 +43,6 @@ final class TextFile {
         return text.lines()
                 .map(line -> legible(line).equals(line) ? line : escaped(legible(line)))
                 .collect(Collectors.joining("\n"));
-    }
-
-    private static boolean begins(byte[] bytes, int... mark) {
-        for (int i = 0; i < mark.length; i++) {
-            if (i >= bytes.length || (bytes[i] & 0xff) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /**

@@ -55,12 +55,45 @@ final class TlsPortKeys {
                 prefix,
                 spelling,
                 prefixed(
+                        "client.keyStore.location",
+                        PATH,
+                        "",
+                        "The key store for outgoing connections, instead of keyStore."),
+                prefixed("client.keyStore.password", TEXT, "", "The password of that key store."),
+                prefixed(
+                        "client.keyStore.passwordPath",
+                        PATH,
+                        "",
+                        "A file that contains the password of that key store."),
+                prefixed("client.keyStore.type", TEXT, "", "The format of that key store. By default it is detected."),
+                prefixed(
+                        "server.trustStore.location",
+                        PATH,
+                        "",
+                        "The trust store for incoming connections, instead of trustStore."),
+                prefixed("server.trustStore.password", TEXT, "", "The password of that trust store."),
+                prefixed(
+                        "server.trustStore.passwordPath",
+                        PATH,
+                        "",
+                        "A file that contains the password of that trust store."),
+                prefixed(
+                        "server.trustStore.type",
+                        TEXT,
+                        "",
+                        "The format of that trust store. By default it is detected."),
+                prefixed(
                         "context.supplier.class",
                         CLASS,
                         "",
                         "A java.util.function.Supplier of an SSLContext, on the server's class path, that is used"
                                 + " instead of the stores."),
-                prefixed("crl", SWITCH, false, "Checks certificates against revocation lists (CRLs)."),
+                prefixed(
+                        "crl",
+                        SWITCH,
+                        false,
+                        "Checks certificates against revocation lists (CRLs). The default is true if the system property"
+                                + " com.sun.net.ssl.checkRevocation is."),
                 prefixed("ocsp", SWITCH, false, "Checks certificates with OCSP."),
                 prefixed(
                         "handshakeDetectionTimeoutMillis",

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reports the keys that have no effect, so that none is ignored silently. */
 final class UnusedKeys {
@@ -13,6 +14,9 @@ final class UnusedKeys {
      * who relies on them could unexpectedly lose availability or data.
      */
     private static final Set<String> CONSEQUENTIAL = Set.of("oraclePath", "emulate353TTLNodes");
+
+    /** An unknown key for a store would leave another store in effect, which may admit other peers. */
+    private static final Pattern STORE = Pattern.compile("(?i).*(key|trust)[._-]?store.*");
 
     private UnusedKeys() {}
 
@@ -70,6 +74,15 @@ final class UnusedKeys {
         }
         ConfigEntry reported =
                 NearestName.of(entry.key(), names).map(entry::misspelt).orElse(entry);
+        // A client in the same process may read such a property.
+        boolean isForClient =
+                entry.origin() instanceof Origin.SystemProperty && entry.key().equals("ssl.keyStore.keyLocation");
+        if (STORE.matcher(entry.key()).matches() && !entry.value().isEmpty() && !isForClient) {
+            return Problem.error(
+                    reported,
+                    "unknown key for a key store or trust store."
+                            + (question.isEmpty() ? " Correct or remove it." : question));
+        }
         return strict
                 ? Problem.error(
                         reported,

@@ -315,7 +315,7 @@ class ConfigTest {
             })
     void aSecretIsNotShownBecauseItsKeyIsMisspeltOrUnknown(String key) {
         String message = unused(key + "=hunter2").get(0).message();
-        assertTrue(message.startsWith("zoo.cfg:3 " + key + "=***: unknown key, ignored."), message);
+        assertTrue(message.startsWith("zoo.cfg:3 " + key + "=***: unknown key"), message);
         assertEquals(key + "=***", new ConfigEntry(key, "hunter2", new Origin.Application()).shown());
     }
 
@@ -472,5 +472,32 @@ class ConfigTest {
     void twoConfigurationsDoNotSeeEachOther() {
         assertEquals(1, Config.of(Map.of("dataDir", "/a", "tickTime", "1")).tickTimeMillis());
         assertEquals(3000, Config.of(Map.of("dataDir", "/a")).tickTimeMillis());
+    }
+
+    @Test
+    void anUnknownKeyForAStoreIsAnError() {
+        for (String key :
+                List.of("ssl.server.truststore.location", "ssl.clients.keyStore.location", "ssl.trust_store")) {
+            assertEquals(
+                    1,
+                    Problem.errorsOf(parse(BASE + key + "=/ca.pem\n").unusedKeys(Set.of()))
+                            .size(),
+                    key);
+        }
+        assertEquals(
+                List.of(),
+                Problem.errorsOf(
+                        parse(BASE + "ssl.server.trustStore.location=/ca.pem\n").unusedKeys(Set.of())));
+    }
+
+    @Test
+    void serverIdsWithTheSameLowestByteCauseAWarning() {
+        String lines = BASE + "initLimit=5\nsyncLimit=2\nserver.1=a:1:2\nserver.2=b:1:2\nserver.%d=c:1:2\n";
+
+        assertTrue(parse(lines.formatted(257))
+                .problems()
+                .toString()
+                .contains("the ids 1 and 257 have the same lowest byte"));
+        assertFalse(parse(lines.formatted(259)).problems().toString().contains("lowest byte"));
     }
 }

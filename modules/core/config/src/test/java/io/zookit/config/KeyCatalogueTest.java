@@ -95,6 +95,7 @@ class KeyCatalogueTest {
                             && !key.name().startsWith("gateway."))
                     || KeyCatalogue.isForeign(key)
                     || key.name().startsWith("metricsProvider.")
+                    || key.name().matches("ssl(\\.quorum)?\\.(client\\.keyStore|server\\.trustStore)\\..*")
                     || key.name().startsWith("multiRead.")
                     || key.name().equals("kerberos.shutdownTimeoutMs")
                     || key.name().equals("jute.maxbuffer.extrasize");

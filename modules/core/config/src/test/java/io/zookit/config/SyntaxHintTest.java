@@ -70,11 +70,7 @@ class SyntaxHintTest {
                 .get(0)
                 .message()
                 .contains("binary data"));
-        assertTrue(read(new byte[TextFile.BYTES_MAX + 1])
-                .problems()
-                .get(0)
-                .message()
-                .contains("larger than 16 MB"));
+        assertTrue(read(new byte[(16 << 20) + 1]).problems().get(0).message().contains("larger than 16 MB"));
     }
 
     @Test

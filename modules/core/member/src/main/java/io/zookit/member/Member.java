@@ -11,6 +11,7 @@ import io.zookit.member.peer.ConfigNodeUpdater;
 import io.zookit.member.peer.DigestReports;
 import io.zookit.member.peer.ExtensionSupport;
 import io.zookit.member.peer.MemberMailbox;
+import io.zookit.member.peer.SharedSettings;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.member.peer.StoredVoterLimits;
 import io.zookit.member.peer.VoterBudgets;
@@ -65,6 +66,7 @@ public final class Member implements Replication, AutoCloseable {
     public final ConfigNodeUpdater configNode;
     public final MemberMailbox mailbox;
     public final VoterBudgets voters;
+    public final SharedSettings sharedSettings;
     public final SessionOwners owners;
     public final SessionLeases leases;
     public final ConnectResponder responder;
@@ -115,7 +117,8 @@ public final class Member implements Replication, AutoCloseable {
             StatusAttributes.publishRefusesMoves(attributes);
         }
         AuthorizationSupport authorization =
-                new AuthorizationSupport(parts.authorizers().keySet(), serverId, attributes);
+                new AuthorizationSupport(parts.authorizers().keySet(), attributes);
+        sharedSettings = new SharedSettings(options.sharedSettings(), attributes);
         extensions = new ExtensionSupport(core::newExtensions, role, attributes, authorization);
         configNode = new ConfigNodeUpdater(server.state(), core.proposals, server.clock());
         bookkeeping = new BackgroundTasks(parts.workers(), "bookkeeping");

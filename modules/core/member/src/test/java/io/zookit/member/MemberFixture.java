@@ -146,7 +146,8 @@ public final class MemberFixture {
                     throw new AssertionError(where, cause);
                 },
                 AuditLog.to((failed, line) -> audited.add(line), "server"));
-        EnsembleOptions ensemble = new EnsembleOptions(true, 1_000, EnsembleOptions.NEVER, scope, true, LOG_SLOTS);
+        EnsembleOptions ensemble =
+                new EnsembleOptions(true, 1_000, EnsembleOptions.NEVER, scope, true, LOG_SLOTS, Map.of());
         StateLoader loader = new StateLoader(parts, OPTIONS, MoveLog.NONE);
         Recovery.Recovered<SessionRecovery> recovered = repair.recover(loader::load);
         core = new PipelineCore(

@@ -52,6 +52,7 @@ final class EnsembleMemberFacts {
     void describe(MemberStatus.Builder status) {
         status.config(Objects.requireNonNullElse(membership(), "")).elections(member.elections.recent());
         StatusAttributes.describe(member.attributes.reports(), member.role, status);
+        status.set(MemberStatus.Field.DIFFERING_SETTINGS, member.sharedSettings.differences());
         member.voters.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
         DigestReports.majorityAgainstLeader(member.attributes.reports())
                 .forEach(id -> status.peer(id, MemberStatus.PeerField.DIGEST_MAJORITY, true));

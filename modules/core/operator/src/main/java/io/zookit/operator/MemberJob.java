@@ -27,6 +27,8 @@ public interface MemberJob {
             return Optional.empty();
         } catch (CancellationException cancelled) {
             return Optional.of("it has lost its leader or is stopping");
+        } catch (UnsupportedOperationException omitted) {
+            return Optional.of(String.valueOf(omitted.getMessage()));
         } catch (RuntimeException failed) {
             LoggerFactory.getLogger(MemberJob.class)
                     .warn("An operator's job has failed: {}, {}", query.kind(), failed.toString());

@@ -27,6 +27,7 @@ import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.storage.StorageSelection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -46,9 +47,14 @@ final class PipelineSettings {
     private PipelineSettings() {}
 
     static NodeOptions ofNode(Config config, Machine machine, Consensus consensus) {
+        return ofNode(config, machine, consensus, Map.of());
+    }
+
+    /** @param shared the values of the {@link SharedKeys}, which are read only at startup */
+    static NodeOptions ofNode(Config config, Machine machine, Consensus consensus, Map<String, List<String>> shared) {
         return new NodeOptions(
                 of(config, machine),
-                consensus instanceof EnsembleConsensus ? ensemble(config) : null,
+                consensus instanceof EnsembleConsensus ? ensemble(config).sharing(shared) : null,
                 config.reconfigEnabled(),
                 TrustedGateways.of(config));
     }

@@ -3,6 +3,7 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
+import io.zookit.model.TextFiles;
 import io.zookit.spi.transport.TransportException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -66,8 +67,11 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
      */
     private static long written(Path file) {
         try {
-            return Long.parseLong(
-                    Files.readString(file).lines().findFirst().orElse("").strip());
+            return Long.parseLong(TextFiles.read(Files.newInputStream(file))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip());
         } catch (AccessDeniedException forbidden) {
             throw new DataDirectoryException(file.toAbsolutePath()
                     + " (the server id) cannot be read by this user. Make the file readable by the server's user.");

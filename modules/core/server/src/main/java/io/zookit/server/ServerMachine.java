@@ -108,9 +108,12 @@ final class ServerMachine implements Machine {
             environment.put(name, systemProperties.getOrDefault(name, UNKNOWN_VALUE));
         }
         Runtime runtime = Runtime.getRuntime();
-        environment.put("os.memory.free", megabytes(runtime.freeMemory()));
-        environment.put("os.memory.max", megabytes(runtime.maxMemory()));
-        environment.put("os.memory.total", megabytes(runtime.totalMemory()));
+        // ZooKeeper 3.10 has renamed these values.
+        for (String prefix : List.of("os.memory.", "jvm.memory.")) {
+            environment.put(prefix + "free", megabytes(runtime.freeMemory()));
+            environment.put(prefix + "max", megabytes(runtime.maxMemory()));
+            environment.put(prefix + "total", megabytes(runtime.totalMemory()));
+        }
         return environment;
     }
 

@@ -178,6 +178,11 @@ public final class ZookitServer implements AutoCloseable {
         plugins.startAuthentication(running);
 
         DataDirectories.prepare(config);
+        if (config.flag("shadow.enabled")) {
+            ShadowSpaceGuard space = new ShadowSpaceGuard(config, full -> fail("The shadow", full));
+            running.push(space::stop);
+            space.start(new ThreadWorkers(role -> new NamedThreads(name, role)));
+        }
         DirectorySite site = new DirectorySite(
                 config,
                 surroundings.clock(),
@@ -392,7 +397,11 @@ public final class ZookitServer implements AutoCloseable {
                 repair.storage(),
                 repair,
                 plugins.sessionExpiry(),
-                plugins.authSchemes(),
+                // A shadow listens on loopback, where an address proves nothing.
+                plugins.authSchemes().stream()
+                        .filter(scheme -> !(config.flag("shadow.enabled")
+                                && scheme.scheme().equals("ip")))
+                        .toList(),
                 plugins.grants(),
                 plugins.authorizers(),
                 plugins.protocolExtensions(),
@@ -408,8 +417,12 @@ public final class ZookitServer implements AutoCloseable {
         ServerMachine machine = machine(inEffect::get, identity, plugins);
         OperatorParts operators =
                 new OperatorParts(ServerVersion.text(), PipelineSettings.words(config), reloader(), history);
-        Node node =
-                new Node(parts, operators, additions, PipelineSettings.ofNode(config, machine, plugins.consensus()));
+        Node node = new Node(
+                parts,
+                operators,
+                additions,
+                PipelineSettings.ofNode(
+                        config, machine, plugins.consensus(), SharedKeys.of(config, plugins, secret.passwords())));
         try {
             secret.save(repair.storage().values());
         } catch (RuntimeException failure) {

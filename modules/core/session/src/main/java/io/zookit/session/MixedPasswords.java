@@ -1,5 +1,6 @@
 package io.zookit.session;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,5 +21,10 @@ record MixedPasswords(SessionPasswords made, SessionPasswords taken) implements 
     @Override
     public boolean matches(long sessionId, byte[] password) {
         return made.matches(sessionId, password) || taken.matches(sessionId, password);
+    }
+
+    @Override
+    public List<String> fingerprints() {
+        return List.of(made.fingerprints().get(0), taken.fingerprints().get(0));
     }
 }

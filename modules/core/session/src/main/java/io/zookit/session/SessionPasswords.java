@@ -1,5 +1,7 @@
 package io.zookit.session;
 
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +33,12 @@ public sealed interface SessionPasswords permits CompatiblePasswords, KeyedPassw
      */
     default Optional<byte[]> sign(byte[] message) {
         return Optional.empty();
+    }
+
+    /** Identifies the passwords that this scheme generates, and then any others that it accepts, without revealing a secret. */
+    default List<String> fingerprints() {
+        // No session has this id.
+        return List.of(HexFormat.of().formatHex(password(0), 0, Long.BYTES));
     }
 
     /**

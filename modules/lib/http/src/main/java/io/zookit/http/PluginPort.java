@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -31,6 +32,7 @@ public final class PluginPort implements AutoCloseable {
     private final int retryMillis;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<String, String> announcements = new ConcurrentSkipListMap<>();
+    private volatile Consumer<InetSocketAddress> onOpen = address -> {};
     private volatile @Nullable TlsPolicy tlsPolicy;
     private volatile @Nullable HttpPort open;
     private volatile @Nullable Thread opener;
@@ -100,6 +102,11 @@ public final class PluginPort implements AutoCloseable {
     /** Logs the URL of a page once the port is open. Call it before opening the port. */
     public void announce(String title, String path) {
         announcements.put(title, path);
+    }
+
+    /** Sets an action that receives the bound address once the port is open. Call it before opening the port. */
+    public void onOpen(Consumer<InetSocketAddress> action) {
+        onOpen = action;
     }
 
     /**
@@ -183,6 +190,7 @@ public final class PluginPort implements AutoCloseable {
             opened.close();
         } else {
             log.info("Serving {} on {}{}{}", offer.what(), opened.address(), offer.path(), wayText());
+            onOpen.accept(opened.address());
             announcements.forEach((title, path) -> log.info("{} at {}{}", title, origin(opened.address()), path));
         }
     }

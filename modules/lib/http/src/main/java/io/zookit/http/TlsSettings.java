@@ -22,6 +22,9 @@ import javax.net.ssl.SSLException;
  */
 public record TlsSettings(String prefix, Setting need, Setting want) {
     private static final String CLIENT_AUTH = "ssl.clientAuth";
+
+    /** As in ZooKeeper, an HTTP port has only one trust store. */
+    private static final String SEPARATE_STORE = "ssl.server.trustStore.";
     /**
      * The prefixes of the settings that have an alias in ZooKeeper's standard configuration. Other ports share those
      * aliases. All other TLS settings have no such alias and apply only to this port.
@@ -32,7 +35,8 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
     /** Returns the TLS settings that the plugin declares in addition to its own. */
     public List<Setting> declared() {
         Stream<Setting> shared = ServerTls.settings(prefix).stream()
-                .filter(setting -> !setting.name().equals(CLIENT_AUTH))
+                .filter(setting ->
+                        !setting.name().equals(CLIENT_AUTH) && !setting.name().startsWith(SEPARATE_STORE))
                 .map(setting -> STANDARD.stream().anyMatch(setting.name()::startsWith)
                         ? setting
                         : withoutAlias(setting.name()));
@@ -75,6 +79,9 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
 
         @Override
         public Optional<String> text(String name) {
+            if (name.startsWith(SEPARATE_STORE)) {
+                return Optional.empty();
+            }
             return name.equals(CLIENT_AUTH) ? Optional.of(clientAuth()) : settings.text(name);
         }
 

@@ -27,11 +27,21 @@ final class KerberosLogin {
     /** Percentage of its lifetime after which a ticket is renewed. */
     private static final int LIFE_USED = 80;
 
+    /** The longest interval between two attempts once the ticket has expired. */
+    private static final long EXPIRED_PAUSE_MILLIS = 5_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final LoginSection section;
     private final ServerClock clock;
     private final long leastPauseMillis;
     private Subject subject;
     private long triedMillis;
+
+    /** When the ticket is due for renewal, and when it expires. The JDK removes an expired ticket from the subject. */
+    private Instant renewal = Instant.MAX;
+
+    private Instant expiry = Instant.MAX;
 
     private KerberosLogin(LoginSection section, ServerClock clock, long leastPauseMillis, Subject subject) {
         this.section = section;
@@ -39,6 +49,9 @@ final class KerberosLogin {
         this.leastPauseMillis = leastPauseMillis;
         this.subject = subject;
         this.triedMillis = clock.monotonicMillis();
+        if (leastPauseMillis != NEVER) {
+            readLifetime();
+        }
     }
 
     /**
@@ -54,7 +67,7 @@ final class KerberosLogin {
 
     /** Like {@link #open}, for a login that only accepts peers, and may have the principal {@code *}. */
     static KerberosLogin openForAccepting(LoginSection section, ServerClock clock) throws LoginException {
-        return new KerberosLogin(section, clock, Long.MAX_VALUE, login(section, true));
+        return new KerberosLogin(section, clock, NEVER, login(section, true));
     }
 
     private static Subject login(LoginSection section, boolean wildcardAllowed) throws LoginException {
@@ -117,29 +130,32 @@ final class KerberosLogin {
     /** Returns the subject, first renewing its ticket if that is due. If renewal fails, the old ticket is kept. */
     synchronized Subject subject() {
         long now = clock.monotonicMillis();
-        if (isOld() && now - triedMillis >= leastPauseMillis) {
+        Instant time = Instant.ofEpochMilli(clock.wallMillis());
+        long pauseMillis = time.isBefore(expiry) ? leastPauseMillis : Math.min(leastPauseMillis, EXPIRED_PAUSE_MILLIS);
+        if (!time.isBefore(renewal) && now - triedMillis >= pauseMillis) {
             triedMillis = now;
             try {
                 subject = login(section, false);
+                readLifetime();
                 LOG.info("Obtained a new Kerberos ticket for {}", principal());
             } catch (LoginException refused) {
                 LOG.warn("Cannot obtain a new Kerberos ticket; using the old ticket: {}", refused.getMessage());
+                // An attempt may have waited for the KDC for longer than the pause.
+                triedMillis = clock.monotonicMillis();
             }
         }
         return subject;
     }
 
-    /** Returns whether the ticket is due for renewal. An accept-only login has a key but no ticket to renew. */
-    private boolean isOld() {
-        Instant now = Instant.ofEpochMilli(clock.wallMillis());
+    private void readLifetime() {
         for (KerberosTicket ticket : subject.getPrivateCredentials(KerberosTicket.class)) {
             if (ticket.getServer().getName().startsWith("krbtgt/")) {
                 Instant from =
                         (ticket.getStartTime() == null ? ticket.getAuthTime() : ticket.getStartTime()).toInstant();
-                Duration life = Duration.between(from, ticket.getEndTime().toInstant());
-                return !now.isBefore(from.plus(life.multipliedBy(LIFE_USED).dividedBy(100)));
+                expiry = ticket.getEndTime().toInstant();
+                renewal = from.plus(
+                        Duration.between(from, expiry).multipliedBy(LIFE_USED).dividedBy(100));
             }
         }
-        return false;
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A resource of a member that is exhausted or nearly so, or a plugin that is not ready. A member reports its alarms even if it withholds the figures
+ * A resource of a member that is exhausted or nearly so, a plugin that is not ready, or settings that differ. A member reports its alarms even if it withholds the figures
  * behind them. Earlier builds report only the figures.
  */
 enum Alarm {
@@ -18,7 +18,8 @@ enum Alarm {
     QUORUM_CERTIFICATE_EXPIRED,
     CERTIFICATE_EXPIRED,
     CERTIFICATE_EXPIRING,
-    PLUGIN_NOT_READY;
+    PLUGIN_NOT_READY,
+    SETTINGS_DIFFER;
 
     private static final long DISK_HEADROOM_BYTES_MIN = 64 << 20;
 
@@ -55,6 +56,7 @@ enum Alarm {
             case QUORUM_CERTIFICATE_EXPIRED -> isBelow(report, Field.QUORUM_CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRED -> isBelow(report, Field.CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRING -> isBelow(report, Field.RENEWAL_SECONDS, 1);
+            case SETTINGS_DIFFER -> report.text(Field.DIFFERING_SETTINGS) != null;
             case PLUGIN_NOT_READY -> report.text(Field.READINESS_FAILURES) != null;
         };
     }

@@ -135,6 +135,11 @@ final class Findings {
             found.add(
                     failures == null ? "has a plugin that is not ready; see its /readyz" : "reports that " + failures);
         }
+        if (Alarm.SETTINGS_DIFFER.isRaised(report)) {
+            found.add("differs from other members in "
+                    + Objects.requireNonNullElse(
+                            report.text(Field.DIFFERING_SETTINGS), "settings that must be equal; see its log"));
+        }
         Alarm.unrecognized(report).forEach(alarm -> found.add("reports the alarm " + alarm));
         if (member.draining()) {
             found.add("is drained and accepts no clients");

@@ -83,6 +83,8 @@ public final class MemberStatus {
         HISTORY_SECONDS,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
         TRANSFER,
+        /** The keys that must be equal on all members and are not, with the members that differ from this one. */
+        DIFFERING_SETTINGS,
         /** The plugins that are not ready, and their reasons; absent if all are ready. */
         READINESS_FAILURES;
 

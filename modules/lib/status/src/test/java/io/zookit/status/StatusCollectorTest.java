@@ -528,4 +528,17 @@ class StatusCollectorTest {
                         .collect(Endpoint.parseAll("zk2"), (server, id) -> WriteCheck.Result.COMPLETED)
                         .health());
     }
+
+    @Test
+    void settingsThatDifferAreAProblemEvenIfTheirNamesAreWithheld() throws InterruptedException {
+        healthy();
+        MemberStatus.Builder details = serving(3, "follower").set(Field.DIFFERING_SETTINGS, "skipACL (server 1)");
+        zookit("zk3:2181", details);
+        assertEquals(
+                List.of("Server 3 differs from other members in skipACL (server 1)."),
+                collect("zk1").problems());
+
+        zookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+        assertEquals(Health.DEGRADED, collect("zk1").health());
+    }
 }

@@ -28,9 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class ClientTls {
     private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
 
-    private static final String KEYS = "ssl.keyStore";
-    private static final String KEY_LOCATION = KEYS + ".keyLocation";
-    private static final String AUTHORITIES = "ssl.trustStore";
+    private static final String KEY_LOCATION = Direction.KEYS + ".keyLocation";
 
     private final Optional<StoreSettings> keys;
     private final Optional<StoreSettings> authorities;
@@ -61,11 +59,11 @@ public final class ClientTls {
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
-        all.addAll(StoreSettings.declared(KEYS, prefix));
+        all.addAll(Direction.OUTGOING.declared(prefix));
         all.add(new Setting(KEY_LOCATION, null, "The private key of a PEM certificate."));
-        all.addAll(StoreSettings.declared(AUTHORITIES, prefix));
+
         all.addAll(TlsRules.declaredForClients(prefix));
-        Revocation.declared(prefix).forEach(check -> all.add(check.withDefault("false")));
+        all.addAll(Revocation.declared(prefix));
         return List.copyOf(all);
     }
 
@@ -76,12 +74,11 @@ public final class ClientTls {
      * @throws io.zookit.spi.SettingException if a setting or file is unusable; the message names it and the problem
      */
     public static ClientTls open(Settings settings, String prefix) {
-        Optional<StoreSettings> authorities = StoreSettings.read(AUTHORITIES, prefix, settings);
+        Optional<StoreSettings> authorities = Direction.OUTGOING.authorities(settings, prefix);
         Revocation revocation = Revocation.read(settings, prefix, authorities.isPresent());
         try {
             return new ClientTls(
-                    StoreSettings.read(KEYS, prefix, settings)
-                            .map(keys -> keys.withKeyLocation(KEY_LOCATION, settings)),
+                    Direction.OUTGOING.keys(settings, prefix).map(keys -> keys.withKeyLocation(KEY_LOCATION, settings)),
                     authorities,
                     TlsRules.ofClient(settings, prefix, ServerTls.supported()),
                     revocation);
@@ -166,7 +163,9 @@ public final class ClientTls {
                 return made;
             } catch (GeneralSecurityException unusable) {
                 throw new StoreException(
-                        AUTHORITIES + ".location", "cannot be used (" + unusable.getMessage() + ").", unusable);
+                        Direction.AUTHORITIES + ".location",
+                        "cannot be used (" + unusable.getMessage() + ").",
+                        unusable);
             }
         }
     }

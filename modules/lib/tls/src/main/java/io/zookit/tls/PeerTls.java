@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -28,8 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides TLS for the connections between the servers of an ensemble (quorum TLS). A server uses the same key and
- * trust stores for outgoing and incoming connections. Each connection is verified separately: the peer's certificate
+ * Provides TLS for the connections between the servers of an ensemble (quorum TLS). Each connection is verified separately: the peer's certificate
  * must come from a trusted CA and, by default, match a configured host. Thread-safe.
  */
 public final class PeerTls {
@@ -44,16 +44,21 @@ public final class PeerTls {
 
     private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
 
-    private final ServerTls files;
+    private final ServerTls incoming;
+
+    /** The same object, unless a side has a store of its own. */
+    private final ServerTls outgoing;
+
     private final TlsRules rules;
     private final boolean checksDialed;
     private final boolean checksDialers;
     private final boolean looksUp;
     private final Function<InetAddress, String> names;
 
-    private PeerTls(ServerTls files, Settings settings, Function<InetAddress, String> names) {
-        this.files = files;
-        this.rules = files.rules().withoutNames();
+    private PeerTls(ServerTls incoming, ServerTls outgoing, Settings settings, Function<InetAddress, String> names) {
+        this.incoming = incoming;
+        this.outgoing = outgoing;
+        this.rules = incoming.rules().withoutNames();
         this.checksDialed = settings.flag(NAMES);
         this.checksDialers = checksDialed && settings.flag(CLIENT_NAMES);
         this.looksUp = settings.flag(REVERSE);
@@ -62,7 +67,9 @@ public final class PeerTls {
 
     /** Returns the settings that a plugin declares for quorum TLS. Their names start with {@code ssl.}. */
     public static List<Setting> settings() {
-        return ServerTls.settings(PREFIX);
+        return Stream.concat(ServerTls.settings(PREFIX).stream(), Direction.OUTGOING.declared(PREFIX).stream())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -80,27 +87,37 @@ public final class PeerTls {
      * @param names performs the reverse lookup of an address
      */
     static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> names) {
-        return new PeerTls(ServerTls.open(settings, clock, PREFIX), settings, names);
+        ServerTls incoming = ServerTls.open(settings, clock, PREFIX);
+        boolean separate = Stream.of(Direction.values()).anyMatch(side -> side.hasOwnStore(settings, PREFIX));
+        return new PeerTls(
+                incoming,
+                separate ? ServerTls.open(settings, clock, PREFIX, names, Direction.OUTGOING) : incoming,
+                settings,
+                names);
     }
 
     /** See {@link ServerTls#certificateDays}. */
     public double certificateDays() {
-        return files.certificateDays();
+        return Math.min(incoming.certificateDays(), outgoing.certificateDays());
     }
 
     /** See {@link ServerTls#renewalDays}. */
     public double renewalDays() {
-        return files.renewalDays();
+        return Math.min(incoming.renewalDays(), outgoing.renewalDays());
     }
 
     /** Reloads changed files; see {@link ServerTls#refresh}. */
     public void refresh() {
-        files.refresh();
+        sides().forEach(ServerTls::refresh);
     }
 
     /** Logs a warning if the certificate expires soon; see {@link ServerTls#warnIfExpiring}. */
     public void warnIfExpiring() {
-        files.warnIfExpiring();
+        sides().forEach(ServerTls::warnIfExpiring);
+    }
+
+    private Stream<ServerTls> sides() {
+        return Stream.of(incoming, outgoing).distinct();
     }
 
     /**
@@ -108,7 +125,11 @@ public final class PeerTls {
      * class provides the SSL context, because the certificates are then unknown.
      */
     public boolean isFor(Collection<String> hosts) {
-        List<CertificateNames> own = ownNames();
+        return isFor(incoming, hosts);
+    }
+
+    private static boolean isFor(ServerTls side, Collection<String> hosts) {
+        List<CertificateNames> own = ownNames(side);
         return own.isEmpty() || own.stream().anyMatch(each -> each.isForAny(hosts));
     }
 
@@ -120,16 +141,24 @@ public final class PeerTls {
      * @return the cause and the fixes, or empty if the certificate will be accepted
      */
     public Optional<String> nameMismatch(Collection<String> hosts) {
+        Optional<String> mismatch = nameMismatch(incoming, "keyStore", hosts);
+        return mismatch.isEmpty() && checksDialers ? nameMismatch(outgoing, "client.keyStore", hosts) : mismatch;
+    }
+
+    private Optional<String> nameMismatch(ServerTls side, String store, Collection<String> hosts) {
         // Skip wildcard addresses: they do not reveal the host name that the other members use for this server.
         List<String> specific = hosts.stream()
                 .filter(host -> !ANY_ADDRESS.matcher(host).matches())
                 .toList();
-        if (!checksDialed || specific.isEmpty() || isFor(specific) || (looksUp && isFor(resolved(specific)))) {
+        if (!checksDialed
+                || specific.isEmpty()
+                || isFor(side, specific)
+                || (looksUp && isFor(side, resolved(specific)))) {
             return Optional.empty();
         }
-        String found = ownNames().stream().map(CertificateNames::toString).collect(Collectors.joining(", "));
+        String found = ownNames(side).stream().map(CertificateNames::toString).collect(Collectors.joining(", "));
         return Optional.of(
-                "the certificate in " + PREFIX + "keyStore.location is for " + ConnectionFailures.oneLine(found)
+                "the certificate in " + PREFIX + store + ".location is for " + ConnectionFailures.oneLine(found)
                         + ", but this server's line names " + String.join(", ", specific)
                         + ", so the other members will reject it. Use a name from the certificate in the server lines, or issue"
                         + " a certificate for " + String.join(", ", specific) + "."
@@ -139,9 +168,9 @@ public final class PeerTls {
                                         + PREFIX + "allowReverseDnsLookup=true on all members."));
     }
 
-    private List<CertificateNames> ownNames() {
+    private static List<CertificateNames> ownNames(ServerTls side) {
         List<CertificateNames> own = new ArrayList<>();
-        for (X509Certificate leaf : files.current().leaves()) {
+        for (X509Certificate leaf : side.current().leaves()) {
             try {
                 own.add(CertificateNames.of(leaf));
             } catch (CertificateParsingException unreadable) {
@@ -174,7 +203,7 @@ public final class PeerTls {
      */
     public SSLSocket dialed(Socket socket, Collection<String> hosts) throws IOException {
         String address = socket.getInetAddress().getHostAddress();
-        Link link = new Link(socket, hosts, checksDialed);
+        Link link = new Link(outgoing.current(), socket, hosts, checksDialed);
         return link.agreed(link.sockets().createSocket(socket, address, socket.getPort(), true), true);
     }
 
@@ -184,18 +213,19 @@ public final class PeerTls {
      * @param begun the bytes that were already read from the socket
      */
     public SSLSocket accepted(Socket socket, byte[] begun, Collection<String> hosts) throws IOException {
-        Link link = new Link(socket, hosts, checksDialers);
+        Link link = new Link(incoming.current(), socket, hosts, checksDialers);
         return link.agreed(link.sockets().createSocket(socket, new ByteArrayInputStream(begun), true), false);
     }
 
     /** Performs the handshake of one connection, and holds the host names that are accepted for its peer. */
     private final class Link {
-        private final ServerContext context = files.current();
+        private final ServerContext context;
         private final Collection<String> hosts;
         private final boolean checks;
         private final Supplier<List<String>> further;
 
-        Link(Socket socket, Collection<String> hosts, boolean checks) {
+        Link(ServerContext context, Socket socket, Collection<String> hosts, boolean checks) {
+            this.context = context;
             InetAddress address = socket.getInetAddress();
             this.hosts = hosts;
             this.checks = checks;

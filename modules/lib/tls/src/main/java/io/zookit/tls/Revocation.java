@@ -4,6 +4,7 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.Security;
 import java.security.cert.CertPathValidator;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXRevocationChecker;
@@ -33,7 +34,13 @@ record Revocation(boolean lists, boolean online) {
      * @param prefix the prefix of the ZooKeeper keys
      */
     static List<Setting> declared(String prefix) {
-        return TlsKeys.settings(prefix, LISTS, ONLINE);
+        return List.of(
+                TlsKeys.setting(prefix, LISTS).withDefault(Boolean.toString(isEnabledInJvm())),
+                TlsKeys.setting(prefix, ONLINE).withDefault("false"));
+    }
+
+    private static boolean isEnabledInJvm() {
+        return Boolean.getBoolean("com.sun.net.ssl.checkRevocation");
     }
 
     /**
@@ -43,8 +50,11 @@ record Revocation(boolean lists, boolean online) {
      * @param hasAuthorities whether a trust store is configured, which revocation checks require
      */
     static Revocation read(Settings settings, String prefix, boolean hasAuthorities) {
-        Revocation revocation = new Revocation(settings.flag(LISTS), settings.flag(ONLINE));
-        if (revocation.isEnabled() && !hasAuthorities) {
+        boolean lists = settings.flag(LISTS);
+        Revocation revocation = new Revocation(
+                lists, settings.flag(ONLINE) || (lists && Boolean.parseBoolean(Security.getProperty("ocsp.enable"))));
+        // Without a trust store, the JDK's default trust manager applies the JVM's settings itself.
+        if (revocation.isEnabled() && !hasAuthorities && !isEnabledInJvm()) {
             throw settings.invalid(
                     revocation.lists ? LISTS : ONLINE,
                     "requires CA certificates. Set " + prefix + "trustStore.location=<file>");

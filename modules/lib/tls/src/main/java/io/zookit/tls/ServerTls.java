@@ -33,8 +33,6 @@ public final class ServerTls {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
     private static final double MILLIS_PER_DAY = 86_400_000;
 
-    private static final String KEYS = "ssl.keyStore";
-    private static final String AUTHORITIES = "ssl.trustStore";
     static final String REVERSE_DNS = "ssl.allowReverseDnsLookup";
     private static final String SCHEME = "ssl.authProvider";
 
@@ -100,8 +98,8 @@ public final class ServerTls {
      */
     public static List<Setting> settings(String prefix) {
         List<Setting> all = new ArrayList<>();
-        all.addAll(StoreSettings.declared(KEYS, prefix));
-        all.addAll(StoreSettings.declared(AUTHORITIES, prefix));
+        all.addAll(Direction.INCOMING.declared(prefix));
+
         all.addAll(TlsRules.declared(prefix));
         all.add(TlsKeys.setting(prefix, REVERSE_DNS));
         all.addAll(Revocation.declared(prefix));
@@ -135,6 +133,16 @@ public final class ServerTls {
 
     /** Reads the settings and loads the files, with a custom function for reverse DNS lookups. */
     static ServerTls open(Settings settings, ServerClock clock, String prefix, Function<InetAddress, String> names) {
+        return open(settings, clock, prefix, names, Direction.INCOMING);
+    }
+
+    /** Reads the settings and loads the files for one side of the connections. */
+    static ServerTls open(
+            Settings settings,
+            ServerClock clock,
+            String prefix,
+            Function<InetAddress, String> names,
+            Direction direction) {
         if (!settings.text(SCHEME).orElse("").equals("x509")) {
             throw settings.invalid(
                     SCHEME,
@@ -147,12 +155,13 @@ public final class ServerTls {
             LOG.info("TLS with {}; protocols: {}", supplied.get().text(), String.join(" and ", rules.protocols()));
             return tls;
         }
-        StoreSettings keys = StoreSettings.read(KEYS, prefix, settings)
+        StoreSettings keys = direction
+                .keys(settings, prefix)
                 .orElseThrow(() -> settings.invalid(
-                        KEYS + ".location",
+                        Direction.KEYS + ".location",
                         "required for a TLS port. Set " + prefix
                                 + "keyStore.location=<file with the server's key and certificate>"));
-        Optional<StoreSettings> authorities = StoreSettings.read(AUTHORITIES, prefix, settings);
+        Optional<StoreSettings> authorities = direction.authorities(settings, prefix);
         Revocation revocation = Revocation.read(settings, prefix, authorities.isPresent());
         try {
             ServerTls tls = new ServerTls(

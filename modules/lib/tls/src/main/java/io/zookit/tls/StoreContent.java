@@ -1,5 +1,6 @@
 package io.zookit.tls;
 
+import io.zookit.model.TextFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -95,8 +96,7 @@ record StoreContent(
         }
         Path file = settings.passwordPath().get();
         try {
-            // Strip the trailing newline that editors add.
-            return Files.readString(file).replaceFirst("\\r?\\n\\z", "");
+            return TextFiles.readValue(Files.newInputStream(file));
         } catch (IOException unreadable) {
             throw settings.wrongPasswordPath(reason(file, unreadable), unreadable);
         }

@@ -1,6 +1,7 @@
 package io.zookit.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -202,5 +203,23 @@ class PeerTlsTest {
                         () -> PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), none), ServerClock.system()))
                 .getMessage());
         assertTrue(message.contains("Set ssl.quorum.keyStore.location=<file"), message);
+    }
+
+    @Test
+    void separateStoresApplyToTheirDirection() throws Exception {
+        X509Bundle clients = KeyFiles.authority("clients");
+        Path outgoing = directory.resolve("outgoing");
+        KeyFiles.secret(
+                outgoing,
+                KeyFiles.builder().subject("CN=zk1").addSanDnsName("zk1").buildIssuedBy(clients),
+                clients);
+        String[] stores = {
+            "client.keyStore.location", outgoing.toString(), "server.trustStore.location", outgoing.toString()
+        };
+        PeerTls listener = member(named("zk2"), stores);
+
+        assertEquals("welcome", exchange(member(named("zk1"), stores), "zk2", listener, "zk1"));
+        assertFalse(exchange(member(named("zk1")), "zk2", listener, "zk1").startsWith("welcome"));
+        assertTrue(listener.nameMismatch(List.of("zk2")).orElseThrow().contains("client.keyStore.location is for zk1"));
     }
 }

@@ -51,4 +51,13 @@ class ShadowGuardTest {
         return serving.effectsOf(
                 node -> node.request(new QuorumMessage.Request(sessionId, 0, opCode.code(), new byte[0], null)));
     }
+
+    @Test
+    void waitsBeforeItReturnsToTheSameLeader() {
+        NodeHistory lost = serving.then("cut -1", "vote 2 FOLLOWING 3 1/3 round 1 epoch 1");
+        String leading = "vote 3 LEADING 3 1/3 round 1 epoch 1";
+
+        assertEquals(List.of(), lost.then("time 990").effectsOf(leading));
+        assertFalse(lost.then("time 1000").effectsOf(leading).isEmpty());
+    }
 }

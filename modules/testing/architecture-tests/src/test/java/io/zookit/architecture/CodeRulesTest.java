@@ -254,6 +254,8 @@ class CodeRulesTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("io.zookit.config")
+                // The JDK's revocation settings apply to the whole JVM.
+                .and(not(named("io.zookit.tls.Revocation")))
                 .and(not(aProgram()))
                 .should()
                 .callMethodWhere(calls(

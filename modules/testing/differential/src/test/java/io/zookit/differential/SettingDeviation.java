@@ -45,7 +45,7 @@ enum SettingDeviation {
         }
     },
 
-    /** The purge interval accepts the units of ZooKeeper's development branch. */
+    /** The purge interval accepts the units of ZooKeeper 3.10. */
     PURGE_INTERVAL_WITH_UNIT {
         @Override
         boolean allows(Key key, String word, String ours, String theirs) {

@@ -97,7 +97,8 @@ record GatewayOptions(
         GatewayFile file = parsed.hasMatchedOption("--config")
                 ? GatewayFile.read(parsed.matchedOptionValue("--config", Path.of("")))
                 : GatewayFile.NONE;
-        boolean certificate = file.has("zookeeper.ssl.keyStore.location");
+        boolean certificate =
+                file.has("zookeeper.ssl.keyStore.location") || file.has("zookeeper.ssl.client.keyStore.location");
         boolean shared = parsed.hasMatchedOption("--share-certificate");
         require(certificate || !shared, "--share-certificate needs zookeeper.ssl.keyStore.location.");
         RelayOptions usual = RelayOptions.DEFAULT;

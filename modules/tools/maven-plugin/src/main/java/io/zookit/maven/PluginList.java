@@ -37,7 +37,7 @@ final class PluginList {
     static List<Entry> read(List<String> lines, String kitVersion) throws WrongListException {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            String text = lines.get(i).replaceFirst("#.*", "").strip();
+            String text = lines.get(i).replaceAll("^\uFEFF|#.*", "").strip();
             if (OPTIONAL.contains(text)) {
                 entries.add(new Entry(i + 1, text, "io.zookit", "zookit-" + text, kitVersion));
             } else if (text.indexOf(':') >= 0) {

@@ -1,6 +1,7 @@
 package io.zookit.auth.jwt;
 
 import com.nimbusds.jose.JWSAlgorithm;
+import io.zookit.model.TextFiles;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import java.io.ByteArrayOutputStream;
@@ -109,7 +110,9 @@ final class JwksSource {
         if (bearerFile.isPresent()) {
             connection.setRequestProperty(
                     "Authorization",
-                    "Bearer " + Files.readString(bearerFile.get()).replaceAll("\\s", ""));
+                    "Bearer "
+                            + TextFiles.read(Files.newInputStream(bearerFile.get()))
+                                    .replaceAll("\\s", ""));
         }
         return connection;
     }

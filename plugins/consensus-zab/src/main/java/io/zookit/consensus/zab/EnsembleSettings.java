@@ -1,6 +1,7 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.ensemble.MemberSettings;
+import io.zookit.model.TextFiles;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
@@ -227,7 +228,11 @@ record EnsembleSettings(
         Path file = context.dataDirectory().resolve("myid");
         String text;
         try {
-            text = Files.readString(file).lines().findFirst().orElse("").strip();
+            text = TextFiles.read(Files.newInputStream(file))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip();
         } catch (IOException e) {
             throw settings.invalid(
                     SERVER_ID.name(),

@@ -1,5 +1,6 @@
 package io.zookit.storage.encrypted;
 
+import io.zookit.model.TextFiles;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,9 +22,6 @@ final class MasterKey {
     private static final String HMAC = "HmacSHA256";
     private static final String FORM = "expected 32 bytes in Base64, as from \"openssl rand -base64 32\"";
 
-    /** A UTF-8 byte order mark, or a comment in any encoding. */
-    private static final String IGNORED = "(?s)^\\xEF\\xBB\\xBF|#.*";
-
     private final SecretKey secret;
     private final long id;
 
@@ -36,7 +34,7 @@ final class MasterKey {
     static List<MasterKey> read(Path file) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+            lines = TextFiles.read(Files.newInputStream(file)).lines().toList();
         } catch (IOException e) {
             throw new StorageException(
                     "cannot read the encryption keys: " + e
@@ -45,7 +43,7 @@ final class MasterKey {
         }
         List<MasterKey> keys = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            String text = lines.get(i).replaceAll(IGNORED, "").strip();
+            String text = lines.get(i).replaceAll("(?s)#.*", "").strip();
             if (text.matches("[A-Za-z0-9+/]{43}=?")) {
                 keys.add(new MasterKey(Base64.getDecoder().decode(text)));
             } else if (!text.isEmpty()) {

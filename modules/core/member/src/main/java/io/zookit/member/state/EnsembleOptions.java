@@ -1,5 +1,8 @@
 package io.zookit.member.state;
 
+import java.util.List;
+import java.util.Map;
+
 /**
  * Role-dependent options of an ensemble member.
  *
@@ -11,6 +14,7 @@ package io.zookit.member.state;
  * @param observerMasters whether observers may reach the leader through a follower
  * @param logSlotsMin the minimum size of the log ring; a power of two. One sync covers at most the transactions in
  *     the ring, so a member with a slow disk needs many more slots than credits to keep up with a faster quorum
+ * @param sharedSettings the values that the other members must have too, by key
  */
 public record EnsembleOptions(
         boolean leaderServes,
@@ -18,7 +22,8 @@ public record EnsembleOptions(
         int readOnlyAfterMillis,
         SessionScope sessionScope,
         boolean observerMasters,
-        int logSlotsMin) {
+        int logSlotsMin,
+        Map<String, List<String>> sharedSettings) {
     private static final int DEFAULT_LOG_SLOTS = 1 << 15;
 
     /** The value of {@code readOnlyAfterMillis} that disables read-only mode. */
@@ -30,7 +35,7 @@ public record EnsembleOptions(
     /** Creates options that allow for observer masters, with a log ring that only covers the credits. */
     public EnsembleOptions(
             boolean leaderServes, int leaderWaitMillis, int readOnlyAfterMillis, SessionScope sessionScope) {
-        this(leaderServes, leaderWaitMillis, readOnlyAfterMillis, sessionScope, true, 1);
+        this(leaderServes, leaderWaitMillis, readOnlyAfterMillis, sessionScope, true, 1, Map.of());
     }
 
     /** Creates options with a log ring for slow disks. */
@@ -40,6 +45,25 @@ public record EnsembleOptions(
             int readOnlyAfterMillis,
             SessionScope sessionScope,
             boolean observerMasters) {
-        this(leaderServes, leaderWaitMillis, readOnlyAfterMillis, sessionScope, observerMasters, DEFAULT_LOG_SLOTS);
+        this(
+                leaderServes,
+                leaderWaitMillis,
+                readOnlyAfterMillis,
+                sessionScope,
+                observerMasters,
+                DEFAULT_LOG_SLOTS,
+                Map.of());
+    }
+
+    /** Returns these options with other shared settings. */
+    public EnsembleOptions sharing(Map<String, List<String>> settings) {
+        return new EnsembleOptions(
+                leaderServes,
+                leaderWaitMillis,
+                readOnlyAfterMillis,
+                sessionScope,
+                observerMasters,
+                logSlotsMin,
+                settings);
     }
 }

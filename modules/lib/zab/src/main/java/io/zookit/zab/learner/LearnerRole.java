@@ -164,7 +164,7 @@ public final class LearnerRole extends ActiveRole {
             master.observers().dropAll("this server does not follow any more");
         }
         link.close();
-        shadow.roleEnded();
+        shadow.roleEnded(handshake.epoch());
         Membership decided = pending.decidedAnyway();
         if (decided != null) {
             members.adopt(decided);

@@ -19,6 +19,10 @@ final class ShadowGuard {
     private final RetryPolicy retries;
     private final LeaderLink link;
     private long deadlineMillis;
+
+    /** Whether the leader has synchronized this shadow, and no pause has begun since. */
+    private boolean synchronizedOnce;
+
     /** The smallest difference between the two clocks when a transaction arrived. The lag is the excess over it. */
     private long offsetMillisMin = Long.MAX_VALUE;
 
@@ -41,6 +45,7 @@ final class ShadowGuard {
             deadlineMillis = clock.nowMillis() + clock.initMillis();
         } else if (message instanceof QuorumMessage.UpToDate) {
             deadlineMillis = Long.MAX_VALUE;
+            synchronizedOnce = true;
         } else if (deadlineMillis == Long.MAX_VALUE
                 && message instanceof QuorumMessage.Inform inform
                 && inform.txn().length >= TIME_OFFSET + Long.BYTES) {
@@ -69,14 +74,17 @@ final class ShadowGuard {
     }
 
     private void disconnect(String reason) {
+        synchronizedOnce = false;
         deadlineMillis = Long.MAX_VALUE;
         link.abandon(reason + "; to protect the leader, it reconnects in " + retries.pauseShadow() + " ms");
     }
 
-    /** Delays the next attempt if a synchronization was interrupted, because each one may cost the leader a snapshot. */
-    void roleEnded() {
+    /** Delays the next attempt, because each synchronization costs the leader a snapshot or a read of its log. */
+    void roleEnded(long epoch) {
         if (deadlineMillis != Long.MAX_VALUE) {
             retries.pauseShadow();
+        } else if (synchronizedOnce) {
+            retries.delayShadowsReturn(link.leader(), epoch);
         }
     }
 

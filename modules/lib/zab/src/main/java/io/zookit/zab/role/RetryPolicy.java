@@ -23,6 +23,7 @@ public final class RetryPolicy {
 
     private long observerMasterAttempts;
     private int shadowPauses;
+    private int shadowReturns;
     private long shadowResumeMillis = Long.MIN_VALUE;
     private long earliestElectionMillis = Long.MIN_VALUE;
     private long avoidedLeader;
@@ -115,5 +116,15 @@ public final class RetryPolicy {
         long pauseMillis = clock.syncMillis() << shadowPauses;
         shadowResumeMillis = clock.nowMillis() + pauseMillis;
         return pauseMillis;
+    }
+
+    /** Keeps a shadow that has lost its connection from returning to the same leader at once. The delay grows like that of {@link #pauseShadow}. */
+    public void delayShadowsReturn(long leader, long epoch) {
+        boolean again = leader == avoidedLeader
+                && epoch == avoidedEpoch
+                && avoidEndMillis > clock.nowMillis() - SHADOW_RESET_MILLIS;
+        shadowReturns = again ? Math.min(shadowReturns + 1, SHADOW_DOUBLINGS_MAX) : 0;
+        avoid(leader, epoch);
+        avoidEndMillis = clock.nowMillis() + (clock.syncMillis() << shadowReturns);
     }
 }

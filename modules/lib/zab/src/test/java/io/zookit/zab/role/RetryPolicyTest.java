@@ -1,6 +1,8 @@
 package io.zookit.zab.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
@@ -32,5 +34,19 @@ class RetryPolicyTest {
         assertEquals(2000, retries.pauseShadow());
         clock.advanceTo(retries.firstVoteMillis() + HOUR_MILLIS);
         assertEquals(1000, retries.pauseShadow());
+    }
+
+    @Test
+    void aShadowReturnsLaterEachTimeButOnlyToTheSameLeader() {
+        long now = 0;
+        for (long delay : List.of(1_000L, 2_000L, 4_000L)) {
+            retries.delayShadowsReturn(3, 7);
+            assertFalse(retries.avoids(3, 8) || retries.avoids(2, 7));
+            clock.advanceTo(now + delay - 1);
+            assertTrue(retries.avoids(3, 7));
+            now += delay;
+            clock.advanceTo(now);
+            assertFalse(retries.avoids(3, 7));
+        }
     }
 }

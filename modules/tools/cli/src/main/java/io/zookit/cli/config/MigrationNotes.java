@@ -24,6 +24,7 @@ final class MigrationNotes {
         found.sessions();
         found.failover();
         found.limits();
+        found.defaultsOfVersion310();
         found.files();
         return found.notes;
     }
@@ -90,6 +91,24 @@ final class MigrationNotes {
         }
     }
 
+    private void defaultsOfVersion310() {
+        if (!has("admin.enableServer")) {
+            add(
+                    " 3.10",
+                    "the admin server runs by default, and gives a snapshot to whoever the root's ACL admits. To keep it off, set admin.enableServer=false");
+        }
+        if (!has("znode.container.maxNeverUsedIntervalMs")) {
+            add(
+                    " 3.10",
+                    "a container that never had a child is kept. To delete it, set znode.container.maxNeverUsedIntervalMs=300000");
+        }
+        if (!has("multiRead.maxOps") || !has("multiRead.maxResponseBytes")) {
+            add(
+                    " 3.10",
+                    "a multiRead has no limits of its own. For the same ones, set multiRead.maxOps=1000 and multiRead.maxResponseBytes=67108864");
+        }
+    }
+
     private void files() {
         if (!has("plugin.storage")) {
             add(
@@ -112,6 +131,10 @@ final class MigrationNotes {
     }
 
     private void add(String difference) {
-        notes.add(new Problem(Problem.Severity.NOTE, "unlike in ZooKeeper, " + difference + "."));
+        add("", difference);
+    }
+
+    private void add(String version, String difference) {
+        notes.add(new Problem(Problem.Severity.NOTE, "unlike in ZooKeeper" + version + ", " + difference + "."));
     }
 }

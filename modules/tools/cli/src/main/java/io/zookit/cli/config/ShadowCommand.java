@@ -118,10 +118,10 @@ public final class ShadowCommand {
                     record, Surroundings.ofMachine("tool").clock().wallMillis());
             Config config = directory().readProduction().orElse(shadow);
             if (config != shadow) {
-                report.addConfiguration(
-                        config,
-                        StartupCheck.ofConfiguration(config, context().pluginSource())
-                                .problems());
+                StartupCheck check =
+                        StartupCheck.ofConfiguration(config, context().pluginSource());
+                report.addConfiguration(config, check.problems());
+                check.joinProblems().forEach(report::addProblem);
                 report.addConfiguration(config, MigrationNotes.of(config));
             } else {
                 report.addMissing(

@@ -95,6 +95,14 @@ record ShadowDirectory(Path path) {
                         && !(secure && CLIENT_TLS.matcher(key).matches()));
         entries.put(secure ? "secureClientPort" : "clientPort", Integer.toString(port));
         entries.put(secure ? "secureClientPortAddress" : "clientPortAddress", "127.0.0.1");
+        if (secure
+                && ensemble.requiredAuthSchemes().isEmpty()
+                && ensemble.text("ssl.clientAuth").orElse("need").equalsIgnoreCase("need")) {
+            // The members require a certificate on every connection. This extends the requirement to the console and
+            // the admin port.
+            entries.put("enforce.auth.enabled", "true");
+            entries.put("enforce.auth.schemes", "x509");
+        }
         entries.put("admin.serverPort", Integer.toString(adminPort));
         entries.put("4lw.commands.whitelist", "srvr,ruok,mntr");
         entries.put("autopurge.purgeInterval", "1");

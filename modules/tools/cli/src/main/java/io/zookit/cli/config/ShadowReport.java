@@ -89,6 +89,10 @@ final class ShadowReport {
         }
     }
 
+    void addProblem(String problem) {
+        problems.add(problem);
+    }
+
     void addMissing(String evidence) {
         missing.add(evidence);
     }
@@ -137,7 +141,7 @@ final class ShadowReport {
         summary.add("Heap: the data takes " + ((data.heapBytes >> 20) + 1) + " MB; with ZK_SERVER_HEAP=" + heapMegabytes
                 + " it can double");
         data.schemes.forEach((scheme, path) -> {
-            if (!schemes.contains(scheme)) {
+            if (!schemes.contains(scheme) && !config.skipAcl()) {
                 problems.add("The ACL of " + path + " uses the scheme " + scheme
                         + ", which no configured plugin provides. Clients would lose that access.");
             }

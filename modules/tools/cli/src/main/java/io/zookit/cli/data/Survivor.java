@@ -4,6 +4,7 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
+import io.zookit.model.TextFiles;
 import io.zookit.model.ZnodePath;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.Network;
@@ -57,7 +58,8 @@ record Survivor(ServerLine self, List<ServerLine> others) {
         try {
             return config.serverId().isPresent()
                     ? config.serverId().getAsLong()
-                    : Long.parseLong(Files.readString(config.myidFile()).strip());
+                    : Long.parseLong(TextFiles.read(Files.newInputStream(config.myidFile()))
+                            .strip());
         } catch (IOException | NumberFormatException unreadable) {
             throw new ToolException("Cannot read the server id from " + config.myidFile() + ": " + unreadable);
         }

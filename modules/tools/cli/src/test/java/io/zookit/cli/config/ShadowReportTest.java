@@ -90,8 +90,20 @@ class ShadowReportTest {
         assertTrue(notes.contains("refuses TLS 1.2") && notes.contains("admin.serverAddress"), notes);
         assertEquals(
                 List.of(),
-                MigrationNotes.of(Config.of(
-                        Map.of("admin.enableServer", "false", "plugin.storage", "mapdb", "limits.dataBytes", "0"))));
+                MigrationNotes.of(Config.of(Map.of(
+                        "admin.enableServer",
+                        "false",
+                        "plugin.storage",
+                        "mapdb",
+                        "limits.dataBytes",
+                        "0",
+                        "znode.container.maxNeverUsedIntervalMs",
+                        "0",
+                        "multiRead.maxOps",
+                        "0",
+                        "multiRead.maxResponseBytes",
+                        "0"))));
+        assertTrue(notes.contains("admin.enableServer=false") && notes.contains("multiRead.maxOps=1000"), notes);
         String inPlace = MigrationNotes.of(Config.parse("zoo.cfg", MEMBERS + "plugin.storage=files", Map.of()))
                 .toString();
         assertTrue(inPlace.contains("heartbeatTimeout") && inPlace.contains("value.durablePosition"), inPlace);

@@ -1,0 +1,39 @@
+package io.zookit.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TextFilesTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void aValueHasNeitherAByteOrderMarkNorTrailingLines(String encoding) throws IOException {
+        for (String end : List.of("", "\n", "\r\n", "\n\n", "\r\n \t\r\n")) {
+            Path file = Files.writeString(
+                    directory.resolve("password"), "\uFEFF p\u00e4ss " + end, Charset.forName(encoding));
+            assertEquals(" p\u00e4ss ", TextFiles.readValue(Files.newInputStream(file)));
+        }
+    }
+
+    @Test
+    void binaryDataIsNamed() throws IOException {
+        Path file = Files.write(directory.resolve("store"), new byte[] {1, 0, 0, 0, 2});
+
+        assertTrue(assertThrows(IOException.class, () -> TextFiles.read(Files.newInputStream(file)))
+                .getMessage()
+                .contains("binary"));
+    }
+}

@@ -1,0 +1,47 @@
+package io.zookit.member.peer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.zookit.member.state.MemberAttributes;
+import io.zookit.spi.consensus.MemberReport;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SharedSettingsTest {
+    private final MemberAttributes attributes = new MemberAttributes(published -> {});
+
+    /** The first value is in use, and the others are accepted. */
+    @ParameterizedTest
+    @CsvSource({
+        "a, a, true",
+        "a, b, false",
+        "a, a b, true",
+        "a b, b a, true",
+        "b a, b, true",
+        "a, b a, false",
+        "a b, b, false"
+    })
+    void eachMemberMustAcceptWhatTheOtherUses(String own, String other, boolean agree) {
+        SharedSettings settings = new SharedSettings(Map.of("secret", List.of(own.split(" "))), attributes);
+
+        attributes.reported(List.of(new MemberReport(2, true, true, Map.of("shared.secret", other))));
+
+        assertEquals(agree ? null : "secret (server 2)", settings.differences());
+    }
+
+    @Test
+    void membersThatAreDownOrPublishNothingAreNotCompared() {
+        SharedSettings settings = new SharedSettings(Map.of("skipACL", List.of("false")), attributes);
+
+        attributes.reported(List.of(
+                new MemberReport(1, true, true, attributes.own()),
+                new MemberReport(2, true, false, Map.of("shared.skipACL", "true")),
+                new MemberReport(3, true, true, Map.of())));
+
+        assertNull(settings.differences());
+    }
+}
