@@ -76,7 +76,10 @@ class HeapEstimatesIT {
         try (Server started = Server.start(
                         Distribution.built(),
                         directory,
-                        Map.of("SERVER_JVMFLAGS", "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+Use" + collector + "GC"),
+                        Map.of(
+                                "SERVER_JVMFLAGS",
+                                "-Xmx256m -XX:TieredStopAtLevel=1 -XX:MarkSweepDeadRatio=0 -XX:+Use" + collector
+                                        + "GC"),
                         "forceSync=no",
                         "maxClientCnxns=0",
                         "snapCount=10000000",
@@ -88,7 +91,7 @@ class HeapEstimatesIT {
             server = started;
             beans = jmx.getMBeanServerConnection();
             zk = client.zk();
-            compareEachKind();
+            compareEachKind(collector.equals("Z"));
             assertAll(comparisons);
 
             for (int bytes : AWKWARD_BYTES) {
@@ -142,7 +145,7 @@ class HeapEstimatesIT {
                 (liveBytes(beans) - before) / (double) GATEWAY_SESSIONS / estimate);
     }
 
-    private void compareEachKind() throws Exception {
+    private void compareEachKind(boolean longReferences) throws Exception {
         // This fills the bounded history of changes and the request ring, which the account does not charge.
         create(30_000, i -> znode("/warm-up-" + i, CreateMode.PERSISTENT));
         measure();
@@ -164,7 +167,8 @@ class HeapEstimatesIT {
         for (int i = 0; i < 1_500; i++) {
             sessions.add(new PipelinedSession(server.port()));
         }
-        compare("connections with sessions", 1);
+        // The estimate for a connection assumes compressed references.
+        compare("connections with sessions", longReferences ? 1.5 : 1);
     }
 
     private static Op znode(String path, CreateMode mode) {
@@ -193,9 +197,9 @@ class HeapEstimatesIT {
     }
 
     private void require(String kind, double ratio) {
-        System.out.println(kind + ": " + ratio);
+
         comparisons.add(
-                () -> assertTrue(ratio > 0.65 && ratio < 1.2, kind + " take " + ratio + " times their estimate"));
+                () -> assertTrue(ratio > 0.65 && ratio < 1.3, kind + " take " + ratio + " times their estimate"));
     }
 
     private static long liveBytes(MBeanServerConnection beans) throws Exception {

@@ -23,7 +23,7 @@ public enum Limit {
     /** The total size of responses that clients have not read yet. */
     UNREAD_ANSWERS("large_answers_delayed", "limits.unreadAnswerBytes"),
     /** The time for which a client may leave its responses unread. */
-    SLOW_CLIENT("slow_clients_closed", "limits.unreadAnswerBytes"),
+    SLOW_CLIENT("slow_clients_closed", ""),
     /** The size of one response. */
     ANSWER_BYTES("answers_too_long_rejected", "limits.unreadAnswerBytes"),
     /** The time a request may wait before it is processed. */
