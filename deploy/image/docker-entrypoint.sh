@@ -85,6 +85,8 @@ if [ "${1:-}" = zkServer.sh ]; then
   fi
   serve_found_data
   # Probes arrive from outside the container.
-  export SERVER_JVMFLAGS="-Dzookeeper.admin.remoteProbes=true ${SERVER_JVMFLAGS:-}"
+  if ! grep -qs '^[[:space:]]*admin\.serverAddress' "$ZOOCFGDIR/zoo.cfg"; then
+    export SERVER_JVMFLAGS="-Dzookeeper.admin.remoteProbes=true ${SERVER_JVMFLAGS:-}"
+  fi
 fi
 exec "$@"

@@ -86,7 +86,7 @@ is_enabled() {
 
 # Whether clients must authenticate, and can do so with a certificate.
 requires_certificate() {
-  ! is_enabled sessionRequireClientSASLAuth && is_enabled enforce.auth.enabled && [ -n "$(configured ssl.trustStore.location)$(configured ssl.server.trustStore.location)" ] &&
+  ! is_enabled sessionRequireClientSASLAuth && is_enabled enforce.auth.enabled && [ -n "$(configured ssl.trustStore.location)" ] &&
     [[ ",$(configured enforce.auth.schemes | tr -d '[:space:]')," == *,x509,* ]]
 }
 
@@ -106,7 +106,7 @@ become_super() {
   if requires_certificate; then
     server="127.0.0.1:$(configured secureClientPort)"
     tls="-Dzookeeper.client.secure=true -Dzookeeper.ssl.hostnameVerification=false"
-    for key in ssl.{keyStore,trustStore}.{location,type,passwordPath}; do
+    for key in ssl.{keyStore,client.keyStore,trustStore}.{location,type,passwordPath}; do
       value="$(configured "$key")"
       [ -z "$value" ] || tls="$tls -Dzookeeper.$key=$value"
     done

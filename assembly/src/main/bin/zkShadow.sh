@@ -55,7 +55,7 @@ member_properties() (
   . "$bin/zkEnv.sh" >&2
   read_flags "$SERVER_JVMFLAGS $JVMFLAGS"
   inspect_user_flags
-  echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes << 20))"
+  echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes > 0 ? heap_megabytes << 20 : 1024))"
   printf '%s\n' "${user_flags[@]}" | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security|com\.sun\.net\.ssl)\.' |
     sed "/[[:space:]]/s/.*/'&'/"
 )
@@ -75,7 +75,7 @@ configure() {
   # Later commands need the same heap, Kerberos configuration and revocation checks.
   # shellcheck disable=SC2016
   printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%s}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
-    "${ZK_SERVER_HEAP:-}" "$(grep -E '^-D(java\.security\.krb5|com\.sun\.net\.ssl)' <<< "$properties")" > "$directory/zookeeper-env.sh"
+    "${ZK_SERVER_HEAP:-}" "$(grep -E "^'?-D(java\.security\.(krb5|properties)|com\.sun\.net\.ssl)" <<< "$properties")" > "$directory/zookeeper-env.sh"
   echo "$directory" > "$directory/location"
 }
 

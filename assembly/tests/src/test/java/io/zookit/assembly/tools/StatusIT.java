@@ -161,8 +161,10 @@ class StatusIT {
                     () -> column(admin(adminPort), "state").equals(column(status, "state")),
                     () -> admin(adminPort).toString());
             assertEquals(status.get("leader"), admin(adminPort).get("leader"));
-            Waiting.until(() -> "healthy".equals(admin(adminPort).get("health")), () -> admin(adminPort)
-                    .toString());
+            Waiting.until(
+                    () -> admin(adminPort).toString().contains("in enforce.auth.schemes (server 3)"),
+                    () -> admin(adminPort).toString());
+            assertEquals("degraded", admin(adminPort).get("health"));
 
             environment = Map.of();
             status(first).expect(3, "TLS");

@@ -3,8 +3,11 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.thread.Workers;
+import java.io.File;
+import java.nio.file.Files;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,28 +18,35 @@ final class ShadowSpaceGuard implements JobRunner.Job {
     private static final String KEY = "limits.freeSpaceFloorBytes";
     private static final long FLOOR_BYTES_MIN = 256 << 20;
     private static final long INTERVAL_MILLIS = 100;
+    private static final int POLLS_PER_SIZE = 10;
 
     private final Config config;
     private final LongSupplier freeBytes;
     private final Consumer<RuntimeException> full;
-    private final long floorBytes;
+    private final LongSupplier usedBytes;
+    private long floorBytes;
+    private int polls;
     private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean stopped;
 
     ShadowSpaceGuard(Config config, Consumer<RuntimeException> full) {
-        this(config, config.dataDir().toFile()::getUsableSpace, full);
+        this(
+                config,
+                config.dataDir().toFile()::getUsableSpace,
+                () -> size(config.dataDir().toFile()),
+                full);
     }
 
     /**
      * @param full stops the server
      * @throws DataDirectoryException if there is too little space already
      */
-    ShadowSpaceGuard(Config config, LongSupplier freeBytes, Consumer<RuntimeException> full) {
+    ShadowSpaceGuard(Config config, LongSupplier freeBytes, LongSupplier usedBytes, Consumer<RuntimeException> full) {
+        this.usedBytes = usedBytes;
         this.config = config;
         this.freeBytes = freeBytes;
         this.full = full;
-        long bytes = freeBytes.getAsLong();
-        floorBytes = config.entry(KEY).isPresent() ? config.number(KEY) : Math.max(FLOOR_BYTES_MIN, bytes / 2);
+        long bytes = measure();
         if (bytes < floorBytes) {
             throw tooLittle(bytes);
         }
@@ -57,7 +67,7 @@ final class ShadowSpaceGuard implements JobRunner.Job {
 
     @Override
     public long work() {
-        long bytes = freeBytes.getAsLong();
+        long bytes = measure();
         if (stopped) {
             return JobRunner.OVER;
         } else if (bytes < floorBytes) {
@@ -65,6 +75,24 @@ final class ShadowSpaceGuard implements JobRunner.Job {
             return JobRunner.OVER;
         }
         return INTERVAL_MILLIS;
+    }
+
+    /** Updates the floor, and returns the free space. A member needs about as much space as the shadow. */
+    private long measure() {
+        if (polls++ % POLLS_PER_SIZE == 0) {
+            floorBytes = config.entry(KEY).isPresent()
+                    ? config.number(KEY)
+                    : Math.max(FLOOR_BYTES_MIN, usedBytes.getAsLong());
+        }
+        return freeBytes.getAsLong();
+    }
+
+    /** A file that is deleted meanwhile counts as empty. */
+    private static long size(File file) {
+        File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(ShadowSpaceGuard::size).sum();
     }
 
     private DataDirectoryException tooLittle(long bytes) {

@@ -15,16 +15,19 @@ class ShadowSpaceGuardTest {
     private final List<RuntimeException> failures = new ArrayList<>();
     private long megabytes;
 
-    private ShadowSpaceGuard guard(long freeMegabytes, String lines) {
+    private ShadowSpaceGuard guard(long freeMegabytes, long usedMegabytes, String lines) {
         megabytes = freeMegabytes;
         return new ShadowSpaceGuard(
-                Config.parse("zoo.cfg", "dataDir=/shadow\n" + lines, Map.of()), () -> megabytes << 20, failures::add);
+                Config.parse("zoo.cfg", "dataDir=/shadow\n" + lines, Map.of()),
+                () -> megabytes << 20,
+                () -> usedMegabytes << 20,
+                failures::add);
     }
 
     @ParameterizedTest
-    @CsvSource({"10000, '', 5000", "300, '', 256", "10000, limits.freeSpaceFloorBytes=1048576, 1"})
+    @CsvSource({"5000, '', 5000", "10, '', 256", "5000, limits.freeSpaceFloorBytes=1048576, 1"})
     void theShadowStopsBelowItsFloor(long freeMegabytes, String lines, long floorMegabytes) {
-        ShadowSpaceGuard guard = guard(freeMegabytes, lines);
+        ShadowSpaceGuard guard = guard(10_000, usedMegabytes, lines);
         megabytes = floorMegabytes;
         guard.work();
         assertEquals(List.of(), failures);
@@ -36,6 +39,6 @@ class ShadowSpaceGuardTest {
 
     @Test
     void theShadowDoesNotStartOnANearlyFullVolume() {
-        assertThrows(DataDirectoryException.class, () -> guard(255, ""));
+        assertThrows(DataDirectoryException.class, () -> guard(255, 0, ""));
     }
 }

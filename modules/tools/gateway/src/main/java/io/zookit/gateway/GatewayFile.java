@@ -83,8 +83,11 @@ final class GatewayFile {
         List<String> known = new ArrayList<>(ignored);
         known.add(SECURE);
         KeyCatalogue.names().stream().filter(LISTENER_KEY.asMatchPredicate()).forEach(key -> {
-            known.add(key);
-            if (key.startsWith("ssl.")) {
+            // Each separate store applies to only one side of the gateway.
+            if (!key.startsWith("ssl.client.keyStore.")) {
+                known.add(key);
+            }
+            if (key.startsWith("ssl.") && !key.startsWith("ssl.server.trustStore.")) {
                 known.add(CLIENT_PREFIX + key);
             }
         });

@@ -18,6 +18,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.HeapLayout;
 import io.zookit.wire.JsonWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -121,7 +122,16 @@ public final class ShadowCommand {
                 StartupCheck check =
                         StartupCheck.ofConfiguration(config, context().pluginSource());
                 report.addConfiguration(config, check.problems());
-                check.joinProblems().forEach(report::addProblem);
+                // Without that file, the member's id is a guess.
+                for (String problem : check.joinProblems()) {
+                    if (Files.exists(config.myidFile())) {
+                        report.addProblem(problem);
+                    } else {
+                        report.addMissing("Assuming that this is the file of server "
+                                + config.serverId().orElse(0) + ": " + problem
+                                + " Run zkTool.sh check-config on a member.");
+                    }
+                }
                 report.addConfiguration(config, MigrationNotes.of(config));
             } else {
                 report.addMissing(

@@ -95,13 +95,9 @@ record ShadowDirectory(Path path) {
                         && !(secure && CLIENT_TLS.matcher(key).matches()));
         entries.put(secure ? "secureClientPort" : "clientPort", Integer.toString(port));
         entries.put(secure ? "secureClientPortAddress" : "clientPortAddress", "127.0.0.1");
-        if (secure
-                && ensemble.requiredAuthSchemes().isEmpty()
-                && ensemble.text("ssl.clientAuth").orElse("need").equalsIgnoreCase("need")) {
-            // The members require a certificate on every connection. This extends the requirement to the console and
-            // the admin port.
-            entries.put("enforce.auth.enabled", "true");
-            entries.put("enforce.auth.schemes", "x509");
+        if (secure && ensemble.text("ssl.clientAuth").orElse("need").equalsIgnoreCase("need")) {
+            // The members admit only clients with a certificate, and the console would admit any local user.
+            entries.put("admin.enableServer", "false");
         }
         entries.put("admin.serverPort", Integer.toString(adminPort));
         entries.put("4lw.commands.whitelist", "srvr,ruok,mntr");
