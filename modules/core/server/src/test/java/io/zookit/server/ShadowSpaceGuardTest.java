@@ -26,7 +26,7 @@ class ShadowSpaceGuardTest {
 
     @ParameterizedTest
     @CsvSource({"5000, '', 5000", "10, '', 256", "5000, limits.freeSpaceFloorBytes=1048576, 1"})
-    void theShadowStopsBelowItsFloor(long freeMegabytes, String lines, long floorMegabytes) {
+    void theShadowStopsBelowItsFloor(long usedMegabytes, String lines, long floorMegabytes) {
         ShadowSpaceGuard guard = guard(10_000, usedMegabytes, lines);
         megabytes = floorMegabytes;
         guard.work();
