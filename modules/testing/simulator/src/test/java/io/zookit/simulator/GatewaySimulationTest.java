@@ -14,12 +14,12 @@ class GatewaySimulationTest {
     private static final int STEPS = 8_000;
     private static final int TWIN_STEPS = 1_000;
     private static final boolean SOAK = Boolean.getBoolean("zookit.sim.fresh");
-    private static final int SEEDS = SOAK ? 600 : 20;
+    private static final int SEEDS = SOAK ? 600 : 22;
 
     @Test
     void aGatewayClientKeepsWhatItsDirectTwinKeeps() {
         // Seeds with local sessions have no twins. The seeds from this one on cover every outage.
-        Map<String, Long> counts = run(TwinScenario.FIRST_SEED + 7, TWIN_STEPS);
+        Map<String, Long> counts = run(TwinScenario.FIRST_SEED + 11, TWIN_STEPS);
         for (TwinScenario.Outage outage : TwinScenario.Outage.values()) {
             assertTrue(counts.containsKey("twins " + outage), () -> outage + " did not happen: " + counts);
         }

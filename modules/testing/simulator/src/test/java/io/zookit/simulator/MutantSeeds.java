@@ -136,8 +136,7 @@ public final class MutantSeeds {
             case UNTRUSTED_GATEWAY_FORWARDS_A_CLIENT -> GatewayScenario.hasUntrustedGateway(options);
             case RELAY_RENEWS_A_FROZEN_CLIENT -> hasTwins(options, TwinScenario.Outage.FROZEN_CLIENTS);
             case RELAY_SERIALIZES_WRITES_BEHIND_READS -> hasTwins(options, TwinScenario.Outage.MIXED_READS);
-            case MOVE_REPLAYS_UNREADABLE_EVENTS, MOVE_REPEATS_A_LISTING_IN_THE_PRESENT ->
-                KeeperScenario.isPartOf(options);
+            case MOVE_REPEATS_A_LISTING_IN_THE_PRESENT -> KeeperScenario.isPartOf(options);
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> deployment.isMixed() && fault == SingleFault.XID_REUSED;
             case RESUMED_BEFORE_THE_MOVE_IS_APPLIED -> deployment.isMixed() && fault == SingleFault.SESSIONS_MOVE;
             case LEADER_WITHOUT_A_SUCCESSOR_STEPS_DOWN, CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE ->

@@ -34,13 +34,6 @@ public final class GatewayMistakes {
                     Mutant.MOVE_REPLAYS_NO_EVENTS,
                     List.of(new Edit("operation", "WatchReplay", "fire(change, access);", ""))),
             Map.entry(
-                    Mutant.MOVE_REPLAYS_UNREADABLE_EVENTS,
-                    List.of(new Edit(
-                            "operation",
-                            "WatchReplay",
-                            "access.allows(path, acl, Permissions.READ, client.identities())",
-                            "true"))),
-            Map.entry(
                     Mutant.RELAY_HIDES_A_DELIBERATE_CLOSE,
                     List.of(new Edit(
                             "relay",

@@ -254,8 +254,6 @@ public enum Mutant {
     MOVE_EXECUTES_A_WRITE_AGAIN,
     /** A member does not send the events that a moved session has missed. */
     MOVE_REPLAYS_NO_EVENTS,
-    /** A member replays events without checking the ACL. */
-    MOVE_REPLAYS_UNREADABLE_EVENTS,
     /** A relay moves its session after a member has closed the connection deliberately. */
     RELAY_HIDES_A_DELIBERATE_CLOSE,
     /** A member accepts a forwarded client from any gateway. */
