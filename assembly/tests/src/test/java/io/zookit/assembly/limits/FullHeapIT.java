@@ -211,7 +211,8 @@ class FullHeapIT {
                         Distribution.built(),
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx128m"),
-                        "limits.dataBytes=60000000",
+                        // The limit would leave room for the listing.
+                        "limits.dataBytes=0",
                         "forceSync=no",
                         "admin.enableServer=true",
                         "admin.serverPort=" + adminPort);
