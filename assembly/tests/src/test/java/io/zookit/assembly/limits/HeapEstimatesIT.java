@@ -84,6 +84,9 @@ class HeapEstimatesIT {
                         "maxClientCnxns=0",
                         "snapCount=10000000",
                         "repair.checkIntervalSeconds=0",
+                        // The account does not charge the MBeans of the first 1,000 connections, which a timer
+                        // registers.
+                        "metrics.jmx.connections=0",
                         "4lw.commands.whitelist=mntr",
                         "maxSessionTimeout=" + SESSION_MILLIS);
                 JMXConnector jmx = GrowthIT.attach(started.process());
@@ -197,7 +200,6 @@ class HeapEstimatesIT {
     }
 
     private void require(String kind, double ratio) {
-
         comparisons.add(
                 () -> assertTrue(ratio > 0.65 && ratio < 1.3, kind + " take " + ratio + " times their estimate"));
     }
