@@ -105,7 +105,7 @@
         <lincheck.kotlin.version>2.2.0</lincheck.kotlin.version>
         <jmh.version>1.37</jmh.version>
         <kerby.version>2.1.2</kerby.version>
-        <zookeeper.version>3.9.6</zookeeper.version>
+        <zookeeper.version>3.10.0</zookeeper.version>
         <curator.version>5.9.0</curator.version>
         <zkclient.version>0.11</zkclient.version>
         <metrics-core.version>4.1.12.1</metrics-core.version>

@@ -28,8 +28,8 @@
         <zookit.killRounds>8</zookit.killRounds>
         <zookit.endurance.minutes>0</zookit.endurance.minutes>
         <zookit.growth.rounds>2</zookit.growth.rounds>
-        <!-- The versions of Apache ZooKeeper with which the shadow and the migration are tested. -->
-        <zookit.apacheVersions>3.9</zookit.apacheVersions>
+        <!-- The versions of Apache ZooKeeper with which the shadow and the migration under load are tested. -->
+        <zookit.apacheVersions>3.10</zookit.apacheVersions>
         <!-- The number of random schedules that the fault suite runs besides its fixed ones. -->
         <zookit.faults.freshSeeds>0</zookit.faults.freshSeeds>
         <!-- Whether a sweep runs all its combinations instead of a sample. -->
@@ -98,6 +98,17 @@
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
             <artifactId>zookeeper</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- TLS in Apache's client and server, which declare these as optional. -->
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-handler</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-classes-epoll</artifactId>
             <scope>test</scope>
         </dependency>
         <!-- Parses the output of Helm. -->
@@ -248,6 +259,18 @@
                                     <version>3.8.6</version>
                                     <outputDirectory>${project.build.directory}/apache/3.8.6</outputDirectory>
                                 </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.zookeeper</groupId>
+                                    <artifactId>zookeeper</artifactId>
+                                    <version>3.9.6</version>
+                                    <outputDirectory>${project.build.directory}/apache/3.9.6</outputDirectory>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.zookeeper</groupId>
+                                    <artifactId>zookeeper-jute</artifactId>
+                                    <version>3.9.6</version>
+                                    <outputDirectory>${project.build.directory}/apache/3.9.6</outputDirectory>
+                                </artifactItem>
                             </artifactItems>
                         </configuration>
                     </execution>
@@ -373,7 +396,7 @@
                 <zookit.killRounds>50</zookit.killRounds>
                 <zookit.endurance.minutes>60</zookit.endurance.minutes>
                 <zookit.growth.rounds>10</zookit.growth.rounds>
-                <zookit.apacheVersions>3.6.4,3.8.6,3.9</zookit.apacheVersions>
+                <zookit.apacheVersions>3.6.4,3.7.2,3.8.6,3.9.6,3.10</zookit.apacheVersions>
                 <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
                 <zookit.sweep.all>true</zookit.sweep.all>
             </properties>

@@ -108,7 +108,7 @@ class OwnClientIT {
 
     /** Requests that such a server does not know are refused with the reason, and the session goes on. */
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6"})
+    @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.6"})
     void clientWorksWithOlderApacheServers(String version) throws Exception {
         try (ApacheServer server = ApacheServer.startVersion(version, directory)) {
             everyRequest(server.connectString(), Integer.parseInt(version.substring(2, 3)));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An ensemble changes from Apache's servers to ours and back, one member after the other, while clients write. Each member goes another
@@ -69,6 +70,23 @@ class MigrationIT {
             ledger.stop(ensemble);
             workload.stopAndCheck();
             ensemble.assertHolds(ledger, "there and back");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.6.4", "3.7.2", "3.8.6", "3.9.6"})
+    void aMemberOfAnOlderVersionIsMigratedInPlaceAndBack(String version) throws Exception {
+        try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE)
+                .ofVersion(version)
+                .startAll()
+                .filled("/before", 20)) {
+            for (Member.Kind kind : List.of(OURS, APACHE)) {
+                ensemble.member(1).end();
+                ensemble.member(1).becomes(kind);
+                ensemble.start(1, IN_PLACE);
+                ensemble.awaitAll();
+                ensemble.filled("/with-" + kind, 20).assertConsistent("with " + kind);
+            }
         }
     }
 

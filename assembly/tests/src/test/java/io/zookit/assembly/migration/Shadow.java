@@ -11,27 +11,30 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** A shadow, controlled through {@code zkShadow.sh}. */
 final class Shadow implements AutoCloseable {
-    private static final Map<String, String> SMALL_JVM = Map.of(
-            "ZK_SERVER_HEAP",
-            "256",
-            "JVMFLAGS",
-            "-Dzookeeper.skipACL=yes",
-            "SHADOW_JVMFLAGS",
-            "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+    private static final Map<String, String> SMALL_JVM =
+            Map.of("ZK_SERVER_HEAP", "256", "SHADOW_JVMFLAGS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
 
     private final Path parent;
+    private final Map<String, String> environment = new HashMap<>(SMALL_JVM);
     private final int port = Ports.free();
     private final int adminPort = Ports.free();
 
     /** @param parent the working directory of the script */
     Shadow(Path parent) {
         this.parent = parent;
+    }
+
+    /** Passes system properties of the members in the environment. */
+    Shadow withJvmFlags(String flags) {
+        environment.put("JVMFLAGS", flags);
+        return this;
     }
 
     /** Starts the shadow, and waits until it is synchronized. */
@@ -47,7 +50,7 @@ final class Shadow implements AutoCloseable {
                 Distribution.built().directory().resolve("bin/zkShadow.sh").toString();
         return ToolRun.of(
                 parent,
-                SMALL_JVM,
+                environment,
                 Stream.concat(Stream.of(script), Stream.of(arguments)).toList());
     }
 

@@ -47,7 +47,7 @@ class ShadowIT {
                         .started("-Dfile.encoding=UTF-8")
                         .startAll()
                         .filled("/before", 50);
-                Shadow shadow = new Shadow(directory);
+                Shadow shadow = new Shadow(directory).withJvmFlags("-Dzookeeper.skipACL=yes");
                 Client client = ensemble.client()) {
             Member leader = ensemble.awaitLeader();
             shadow.start(

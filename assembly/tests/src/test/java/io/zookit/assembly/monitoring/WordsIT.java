@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -114,24 +113,18 @@ class WordsIT {
     }
 
     @Test
-    void mntrHasApachesNamesFormatsAndOrder() throws IOException {
+    void mntrHasApachesNamesAndFormats() throws IOException {
         Map<String, String> apache = metrics(queryApache("mntr"));
         Map<String, String> zookit = metrics(queryZookit("mntr"));
         List<String> common = new ArrayList<>(apache.keySet());
         common.retainAll(zookit.keySet());
-        List<String> names = List.copyOf(zookit.keySet());
-        assertEquals(Set.copyOf(common), Set.copyOf(names.subList(0, common.size())));
-        assertEquals(withoutNamespaces(common), withoutNamespaces(names.subList(0, common.size())));
+        List<String> own = List.copyOf(zookit.keySet());
+        // The later lines have the order of a hash table, which differs between ZooKeeper's versions.
+        assertEquals(common.subList(0, 27), own.subList(0, 27));
         common.forEach(name -> assertEquals(apache.get(name), zookit.get(name), name));
-        assertTrue(common.size() > 480, () -> "only " + common.size());
-        List<String> own = names.subList(common.size(), names.size());
+        assertTrue(common.size() > 500, () -> "only " + common.size());
         assertTrue(own.contains("zk_low_space_writes_rejected"), own::toString);
         assertTrue(own.contains("zk_zxids_left_in_epoch"), own::toString);
-    }
-
-    /** Apache lists the metrics of the namespaces in the order of a hash table. */
-    private static List<String> withoutNamespaces(List<String> names) {
-        return names.stream().filter(name -> !name.endsWith("_per_namespace")).toList();
     }
 
     /** The name of each line, and the form of its value. */
@@ -248,7 +241,7 @@ class WordsIT {
 
     /** An answer with a letter in place of each value: H hexadecimal, D decimal, N whole, T a time, A an address. */
     static String form(String answer) {
-        return answer.replaceAll("(?m)^(Zookeeper version: |zookeeper.version=)3\\.9\\.6-\\S.*$", "$1V")
+        return answer.replaceAll("(?m)^(Zookeeper version: |zookeeper.version=)3\\.\\d+\\.\\d+-\\S.*$", "$1V")
                 .replaceAll("(?m)^(host\\.name|java\\.[a-z.]+|user\\.[a-z.]+|dataDir|dataLogDir)=.*$", "$1=TEXT")
                 // ZooKeeper 3.10 has renamed these values, and Zookit reports both names.
                 .replaceAll("(?m)^(os|jvm)\\.memory\\..*\n", "")

@@ -90,7 +90,9 @@ public final class ApacheSettings implements Function<Path, Map<String, String>>
         put("maxClientCnxns", () -> Math.max(0, config.getMaxClientCnxns()));
         put("clientPortListenBacklog", () -> Math.max(-1, config.getClientPortListenBacklog()));
         put("autopurge.snapRetainCount", config::getSnapRetainCount);
-        put("autopurge.purgeInterval", () -> Math.max(0, config.getPurgeInterval()));
+        put(
+                "autopurge.purgeInterval",
+                () -> Math.max(0, -Math.floorDiv(-(long) config.getPurgeIntervalInMs(), 3_600_000)));
         put("jvm.pause.monitor", config::isJvmPauseMonitorToRun);
         put("jvm.pause.sleep.time.ms", () -> Math.max(1, config.getJvmPauseSleepTimeMs()));
         put("jvm.pause.info-threshold.ms", () -> Math.max(0, config.getJvmPauseInfoThresholdMs()));
