@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -115,7 +114,7 @@ final class ArchivedLog {
                     segment);
             return new Entry(segment, summary, false);
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
-            return new Entry(segment, new SegmentSummary(List.of(), 0, 0, corrupt.getMessage()), false);
+            return new Entry(segment, new SegmentSummary(List.of(), 0, 0, 0, corrupt.getMessage()), false);
         }
     }
 
@@ -243,22 +242,39 @@ final class ArchivedLog {
         return null;
     }
 
-    /** Returns the zxid of the first transaction that is later than a time. */
-    OptionalLong firstLaterThan(long timeMillis) {
+    /**
+     * Returns the zxids after which the timestamps pass a time, up to a maximum number. There are several if a clock was set back.
+     *
+     * @param end the zxid that stands for the end of the log, where the time has not been passed yet
+     */
+    List<Long> crossings(long timeMillis, long end, int countMax) {
+        List<Long> found = new ArrayList<>();
+        boolean passed = false;
         for (Entry entry : entries) {
-            if (entry.summary().timeMax() > timeMillis) {
-                try (SegmentIndex index = entry.indexed() ? index(entry.segment()) : null;
-                        SegmentReader reader = open(entry.segment())) {
-                    if (index != null) {
-                        index.positionAfter(timeMillis).ifPresent(reader::seek);
-                    }
+            SegmentSummary summary = entry.summary();
+            if (summary.timeMax() <= timeMillis) {
+                passed = false;
+            } else if (!passed || summary.timeMin() <= timeMillis) {
+                try (SegmentReader reader = open(entry.segment())) {
+                    long zxid = entry.segment().firstZxid() - 1;
                     do {
-                        advance(reader, entry.segment().firstZxid());
-                    } while (Writes.timeMillis(reader) <= timeMillis);
-                    return OptionalLong.of(reader.zxid());
+                        advance(reader, zxid + 1);
+                        zxid = reader.zxid();
+                        boolean later = Writes.timeMillis(reader) > timeMillis;
+                        if (later && !passed) {
+                            found.add(zxid - 1);
+                        }
+                        passed = later;
+                        if (found.size() == countMax) {
+                            return found;
+                        }
+                    } while (zxid < summary.lastZxid());
                 }
             }
         }
-        return OptionalLong.empty();
+        if (!passed) {
+            found.add(end);
+        }
+        return found;
     }
 }

@@ -124,7 +124,7 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
 
     private void deleted(TxnHeader header, String path) {
         DeleteSeries before = running.remove(header.sessionId());
-        if (before != null && header.timeMillis() - before.deletion().lastTime() > pauseMillis) {
+        if (before != null && Math.abs(header.timeMillis() - before.deletion().lastTime()) > pauseMillis) {
             ranking.add(before);
             before = null;
         }

@@ -9,8 +9,7 @@ import java.util.HexFormat;
  * <pre>
  * p BATCH PATH \0 CHUNK   the positions and zxids of the records that change PATH, as differences in variable-length encoding
  * r NUMBER                a run of consecutive zxids: first, last, previous
- * s                       the summary: fingerprint, number of batches, latest time, time of the last record
- * t TIME                  the position of a block of records that raises the segment's latest time to TIME
+ * s                       the summary: fingerprint, number of batches, earliest and latest time, time of the last record
  * </pre>
  *
  * <p>Path keys are grouped into batches. A batch covers as many consecutive log records as can be sorted in memory, so
@@ -18,11 +17,10 @@ import java.util.HexFormat;
  */
 final class IndexKeys {
     /** The version of the index layout. An index of another version is rebuilt. */
-    static final String VERSION = "1 ";
+    static final String VERSION = "2 ";
 
     static final String RUN = "r";
     static final String SUMMARY = "s";
-    static final String TIME = "t";
 
     /** The placeholder path for a closeSession that does not list its ephemeral znodes. */
     static final String UNLISTED = "?";
@@ -43,10 +41,6 @@ final class IndexKeys {
 
     static String path(int batch, String path) {
         return "p" + number(batch) + shortened(path);
-    }
-
-    static String time(long millis) {
-        return TIME + HexFormat.of().toHexDigits(Math.max(0, millis));
     }
 
     static String number(int number) {

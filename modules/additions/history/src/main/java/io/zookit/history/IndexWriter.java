@@ -7,7 +7,6 @@ import io.zookit.wire.JuteWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes the index of one transaction log file in a single pass. See {@link IndexKeys} for the layout. */
@@ -15,18 +14,13 @@ final class IndexWriter {
     private static final int BATCH_BYTES_MAX = 6 << 20;
     private static final int PATH_OVERHEAD_BYTES = 180;
     private static final int POSTING_BYTES = 32;
-    private static final int TIME_BLOCK_RECORDS = 1024;
     private static final int SMALL_BYTES = 64;
 
     private final SegmentReader reader;
     private final SortedTables.Writer table;
     private final Map<String, Postings> batch = new HashMap<>();
-    private final SortedMap<Long, Long> timeBlocks = new TreeMap<>();
     private long batchBytes;
     private int batches;
-    private long records;
-    private long blockPosition;
-    private long timeMax = -1;
 
     IndexWriter(SegmentReader reader, SortedTables.Writer table) {
         this.reader = reader;
@@ -43,7 +37,6 @@ final class IndexWriter {
             return false;
         }
         endBatch();
-        endTimeBlock();
         int number = 0;
         for (SegmentSummary.Run run : summary.runs()) {
             table.put(IndexKeys.RUN + IndexKeys.number(number++), longs(run.first(), run.last(), run.previous()));
@@ -51,20 +44,17 @@ final class IndexWriter {
         JuteWriter value = new JuteWriter(SMALL_BYTES);
         value.writeString(IndexKeys.VERSION + fingerprint);
         value.writeInt(batches);
+        value.writeLong(summary.timeMin());
         value.writeLong(summary.timeMax());
         value.writeLong(summary.lastTime());
         table.put(IndexKeys.SUMMARY, value.toByteArray());
-        timeBlocks.forEach((time, position) -> table.put(IndexKeys.time(time), longs(position)));
+
         table.finish();
         return true;
     }
 
     private void addRecord() {
-        if (records++ % TIME_BLOCK_RECORDS == 0) {
-            endTimeBlock();
-            blockPosition = reader.position();
-        }
-        timeMax = Math.max(timeMax, Writes.timeMillis(reader));
+
         Txn txn = Writes.decode(reader).txn();
         if (txn instanceof Txn.CloseSession close) {
             List<String> paths = close.paths();
@@ -101,12 +91,6 @@ final class IndexWriter {
         batch.clear();
         batchBytes = 0;
         batches++;
-    }
-
-    private void endTimeBlock() {
-        if (timeMax >= 0) {
-            timeBlocks.putIfAbsent(timeMax, blockPosition);
-        }
     }
 
     private static byte[] longs(long... numbers) {

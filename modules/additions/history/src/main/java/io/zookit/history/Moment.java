@@ -2,13 +2,11 @@ package io.zookit.history;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.HistoryException;
+import io.zookit.wire.DurationText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A point in the history of the znode tree, given as a zxid or as a time.
@@ -18,9 +16,7 @@ import java.util.regex.Pattern;
 public record Moment(long value, boolean isTime) {
     /** The forms that {@link #parse} accepts. */
     public static final String FORMS =
-            "a zxid (0x1000004d2), a time (2030-01-31T14:05:00Z, a Unix time, the output of date, '2030-01-31 14:05', 14:05) or an age (90s, 10m, 2h, 1d)";
-
-    private static final Pattern AGE = Pattern.compile("-?([0-9]{1,6}) ?([smhd])( ago)?");
+            "a zxid (0x1000004d2), a time (2030-01-31T14:05:00Z, a Unix time, the output of date or journalctl, '2030-01-31 14:05', 14:05) or an age (90s, 10min, 1h30m, 2d)";
 
     /** Returns the moment after a transaction. */
     public static Moment ofZxid(long zxid) {
@@ -89,18 +85,11 @@ public record Moment(long value, boolean isTime) {
     }
 
     private static Instant time(String text, Instant now, ZoneId zone) {
-        Matcher age = AGE.matcher(text);
-        if (age.matches()) {
-            ChronoUnit unit =
-                    switch (age.group(2)) {
-                        case "s" -> ChronoUnit.SECONDS;
-                        case "m" -> ChronoUnit.MINUTES;
-                        case "h" -> ChronoUnit.HOURS;
-                        default -> ChronoUnit.DAYS;
-                    };
-            return now.minus(Long.parseLong(age.group(1)), unit);
-        }
-        return TimeText.parse(text, now, zone);
+        return text.equals("now")
+                ? now
+                : DurationText.parse(text.replaceAll("^-| ago$", ""))
+                        .map(now::minus)
+                        .orElseGet(() -> TimeText.parse(text, now, zone));
     }
 
     /** Returns the moment one zxid or one millisecond earlier. */

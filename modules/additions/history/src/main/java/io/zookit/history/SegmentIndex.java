@@ -4,7 +4,6 @@ import io.zookit.spi.storage.SortedTables;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,9 @@ record SegmentIndex(SortedTables.Reader table, int batches, SegmentSummary summa
         });
         JuteReader rest = found.get(0);
         return new SegmentIndex(
-                table, rest.readInt(), new SegmentSummary(runs, rest.readLong(), rest.readLong(), null));
+                table,
+                rest.readInt(),
+                new SegmentSummary(runs, rest.readLong(), rest.readLong(), rest.readLong(), null));
     }
 
     /** Returns all records of a batch that may change the scope. */
@@ -45,16 +46,6 @@ record SegmentIndex(SortedTables.Reader table, int batches, SegmentSummary summa
         }
         found.sort();
         return found;
-    }
-
-    /** Returns a position shortly before the first record that is later than a time. */
-    OptionalLong positionAfter(long timeMillis) {
-        List<Long> found = new ArrayList<>();
-        table.scan(IndexKeys.time(timeMillis + 1), (key, value) -> {
-            found.add(JuteReader.of(value).readLong());
-            return false;
-        });
-        return found.stream().mapToLong(Long::longValue).findFirst();
     }
 
     private static void scan(SortedTables.Reader table, String prefix, Consumer<byte[]> values) {

@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  * Summarizes the zxids and timestamps of the readable records in one transaction log file (segment).
  *
  * @param runs the ranges of consecutive zxids; a new one begins with each epoch and after each gap
- * @param timeMax the latest time of any record; clocks can go back, so this need not be the time of the last one
+ * @param timeMin the earliest time of any record; clocks can go back, so this need not be the time of the first one
+ * @param timeMax the latest time of any record
  * @param corruption the reason why the segment cannot be read to its end
  */
 record SegmentSummary(
         List<Run> runs,
+        long timeMin,
         long timeMax,
         long lastTime,
         @Nullable String corruption) {
@@ -36,6 +38,7 @@ record SegmentSummary(
         long previous = reader.previousZxid();
         long first = 0;
         long last = 0;
+        long timeMin = Long.MAX_VALUE;
         long timeMax = 0;
         long time = 0;
         String corruption = null;
@@ -54,6 +57,7 @@ record SegmentSummary(
                 last = reader.zxid();
                 first = first == 0 ? last : first;
                 time = Writes.timeMillis(reader);
+                timeMin = Math.min(timeMin, time);
                 timeMax = Math.max(timeMax, time);
             }
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
@@ -62,7 +66,7 @@ record SegmentSummary(
         if (first != 0) {
             runs.add(new Run(first, last, previous));
         }
-        return new SegmentSummary(runs, timeMax, time, corruption);
+        return new SegmentSummary(runs, timeMin, timeMax, time, corruption);
     }
 
     /** Returns the zxid of the last readable record, or 0 if there is none. */

@@ -97,7 +97,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
         String path = path(parameters);
         boolean recursive = flag(parameters, "recursive", false);
         Moment before = moment(parameters, "before");
-        Moment since = moment(parameters, "since");
+        Moment since = pastMoment(parameters, "since");
         int limit = (int) number(parameters, "limit", CHANGES_DEFAULT, CHANGES_MAX);
         return query((history, fields) -> {
             NewestChanges newest = new NewestChanges(limit, heapBytesMax / RESPONSE_DIVISOR);
@@ -143,10 +143,9 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
     public Map<String, @Nullable Object> znodes(Map<String, String> parameters) {
         String path = path(parameters);
         boolean recursive = flag(parameters, "recursive", false);
-        Moment at = moment(parameters, "at");
+        Moment at = pastMoment(parameters, "at");
         return query((history, fields) -> {
-            PastSubtree subtree = history.read(
-                    path, recursive, at == null ? null : at.requirePast(Instant.ofEpochMilli(clock.wallMillis())));
+            PastSubtree subtree = history.read(path, recursive, at);
             subtree.requireZnodes(path);
             long bytes = subtree.znodes().values().stream()
                     .mapToLong(PastZnode::heapBytes)
@@ -388,5 +387,10 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
         return text == null
                 ? null
                 : Moment.parse(text, Instant.ofEpochMilli(clock.wallMillis()), ZoneOffset.UTC, this::isInHistory);
+    }
+
+    private @Nullable Moment pastMoment(Map<String, String> parameters, String name) {
+        Moment moment = moment(parameters, name);
+        return moment == null ? null : moment.requirePast(Instant.ofEpochMilli(clock.wallMillis()));
     }
 }

@@ -10,19 +10,21 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses times in ISO 8601, and as {@code date}, {@code zkCli.sh stat} and the server's log print them. */
+/** Parses times in ISO 8601, and as {@code date}, {@code journalctl}, {@code zkCli.sh stat} and the server's log print them. */
 final class TimeText {
     private static final Pattern CLOCK =
             Pattern.compile("(?:^|[ T])(\\d{1,2}):(\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?)(?: ([AP])M\\b)?"
                     + " ?((?:GMT|UTC)?[-+]\\d\\d(?::?\\d\\d)?|[A-Z]{1,5})?");
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("[EEE ][MMM d uuuu][d MMM uuuu]", Locale.US);
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+                    "[EEE ][uuuu-MM-dd][MMM d uuuu][d MMM uuuu]", Locale.US)
+            .withResolverStyle(ResolverStyle.STRICT);
     private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("zzz", Locale.US);
 
     private TimeText() {}
@@ -44,8 +46,10 @@ final class TimeText {
      */
     static Instant parse(String text, Instant now, ZoneId zone) {
         Matcher clock = CLOCK.matcher(text);
-        if (!clock.find()) {
-            return date(text).atStartOfDay(zone).toInstant();
+        if (text.isEmpty()) {
+            throw new DateTimeException("empty");
+        } else if (!clock.find()) {
+            return date(text, LocalDate.ofInstant(now, zone)).atStartOfDay(zone).toInstant();
         }
         int hour = Integer.parseInt(clock.group(1));
         if (clock.group(3) != null) {
@@ -59,12 +63,12 @@ final class TimeText {
         String name = clock.group(4);
         if (name != null && name.matches("Z|UTC|GMT|.*\\d")) {
             ZoneId fixed = ZoneId.of(name);
-            return (day.isEmpty() ? LocalDate.ofInstant(now, fixed) : date(day))
+            return date(day, LocalDate.ofInstant(now, fixed))
                     .atTime(time)
                     .atZone(fixed)
                     .toInstant();
         }
-        LocalDateTime local = (day.isEmpty() ? LocalDate.ofInstant(now, zone) : date(day)).atTime(time);
+        LocalDateTime local = date(day, LocalDate.ofInstant(now, zone)).atTime(time);
         List<ZoneOffset> offsets =
                 name == null ? zone.getRules().getValidOffsets(local) : offsets(name, local, List.of(zone));
         if (name != null && offsets.isEmpty()) {
@@ -81,8 +85,14 @@ final class TimeText {
         return local.toInstant(offsets.get(0));
     }
 
-    private static LocalDate date(String text) {
-        return LocalDate.parse(text, text.contains("-") ? DateTimeFormatter.ISO_LOCAL_DATE : DATE);
+    /** A date without a year is the latest one that is not after tomorrow. */
+    private static LocalDate date(String text, LocalDate today) {
+        if (!text.matches("[A-Z][a-z]{2} \\d{1,2}")) {
+            return text.isEmpty() ? today : LocalDate.parse(text, DATE);
+        }
+        LocalDate tomorrow = today.plusDays(1);
+        LocalDate date = LocalDate.parse(text + " " + tomorrow.getYear(), DATE);
+        return date.isAfter(tomorrow) ? date.minusYears(1) : date;
     }
 
     /** Returns the offsets of those zones that have an abbreviation, such as CET, at a local time. */

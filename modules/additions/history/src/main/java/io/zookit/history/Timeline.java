@@ -6,15 +6,16 @@ import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.LoggedTxn;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Timeline {
     /** The digest of a tree with only the built-in znodes. */
     private static final long EMPTY_TREE_DIGEST = 1_371_985_504L;
+
+    private static final int CANDIDATES_MAX = 10;
 
     /**
      * A range of zxids whose transactions are all in the log.
@@ -303,16 +306,37 @@ final class Timeline {
     }
 
     /**
-     * Converts a point in time, given as a timestamp or a zxid, to a zxid.
-     * For a time, returns the zxid just before the first transaction with a later
-     * timestamp. The state at that zxid need not be available.
+     * Converts a moment to a zxid. For a time, returns the zxid just before the first transaction with a later timestamp. The state at
+     * that zxid need not be available.
+     *
+     * @throws HistoryException if the log passes that time more than once
      */
     long boundOf(Moment moment) {
         if (!moment.isTime()) {
             return moment.value();
         }
-        OptionalLong later = log.firstLaterThan(moment.value());
-        return later.isPresent() ? later.getAsLong() - 1 : lastZxid();
+        List<Long> candidates = log.crossings(moment.value(), lastZxid(), CANDIDATES_MAX + 1);
+        if (candidates.size() > 1) {
+            throw new HistoryException(
+                    HistoryException.Reason.INVALID,
+                    moment + " is ambiguous, because a leader's clock was wrong. The log reaches that time "
+                            + candidates.stream()
+                                    .limit(CANDIDATES_MAX)
+                                    .map(this::describe)
+                                    .collect(Collectors.joining(", and "))
+                            + (candidates.size() > CANDIDATES_MAX ? ", and later again" : "")
+                            + ". Specify a zxid instead.");
+        }
+        return candidates.get(0);
+    }
+
+    private String describe(long candidate) {
+        LoggedTxn next = log.firstAfter(candidate);
+        return "after " + Zxid.text(candidate)
+                + (next == null
+                        ? " (the end)"
+                        : " (next transaction at "
+                                + Instant.ofEpochMilli(next.header().timeMillis()) + ")");
     }
 
     /** Returns the zxid of the state at a moment. */

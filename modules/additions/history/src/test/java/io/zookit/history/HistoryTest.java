@@ -635,4 +635,33 @@ final class HistoryTest {
         assertEquals("container", emptied.ancestors().get("/box").type());
         assertNull(emptied.ancestors().get("/"));
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {28_800_000, -28_800_000})
+    void aTimeThatTheLogPassesTwiceIsRefusedWithItsCandidates(long clockError) {
+        log.timeMillis += 100_000_000;
+        long old = log.create("/a", "old");
+        Moment early = Moment.ofTime(log.timeMillis);
+        long unrelated = log.create("/other", "");
+        log.timeMillis += clockError;
+        long wrong = log.set("/other", "x");
+        log.timeMillis -= clockError;
+        log.snapshot();
+        long good = log.set("/a", "good");
+        Moment late = Moment.ofTime(log.timeMillis);
+        log.snapshot();
+        log.set("/a", "mistake");
+
+        Moment ambiguous = clockError > 0 ? late : early;
+        for (History history : List.of(log.history(), log.history(null, LIMITS))) {
+            String refusal = assertThrows(HistoryException.class, () -> history.read("/a", true, ambiguous))
+                    .getMessage();
+            for (long candidate : clockError > 0 ? List.of(unrelated, good) : List.of(old, wrong)) {
+                assertTrue(refusal.contains("after " + Zxid.text(candidate) + " ("), refusal);
+            }
+            assertEquals(
+                    Map.of("/a", clockError > 0 ? "old" : "good"),
+                    data(history.read("/a", true, clockError > 0 ? early : late)));
+        }
+    }
 }
