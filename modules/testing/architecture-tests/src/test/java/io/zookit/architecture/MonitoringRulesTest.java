@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -96,5 +97,17 @@ class MonitoringRulesTest {
         String page = SourceTree.textOf(ROOT.resolve("docs/reference/metrics.md"));
         String metrics = page.substring(0, page.indexOf("\n## JMX\n"));
         assertKnown(namesIn(FIRST_CELL, metrics), 50);
+    }
+
+    @Test
+    void everyAlertLinksToASectionOfTheRunbook() {
+        String runbook = SourceTree.textOf(ROOT.resolve("docs/runbook.md"))
+                .toLowerCase(Locale.ROOT)
+                .replace(' ', '-');
+        String[] alerts = SourceTree.textOf(FILES.resolve("alerts.yml")).split("- alert: ", -1);
+        for (int i = 1; i < alerts.length; i++) {
+            Matcher link = Pattern.compile("runbook: \"docs/runbook.md#(.+)\"").matcher(alerts[i]);
+            assertTrue(link.find() && runbook.contains("\n##-" + link.group(1) + "\n"), alerts[i]);
+        }
     }
 }
