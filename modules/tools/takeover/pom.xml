@@ -25,6 +25,10 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-config</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-status</artifactId>
         </dependency>
         <dependency>

@@ -433,11 +433,10 @@ stop() {
   echo "STOPPED"
 }
 
-# Fills address and port from clientPort, else from this server's line (server.N=...;[address:]port[;[address:]securePort]) here or in the dynamic
+# Finds a port that shows that the start has succeeded. Fills address and port from clientPort, else from this server's line (server.N=...;[address:]port[;[address:]securePort]) here or in the dynamic
 # file, else from secureClientPort.
 find_client_port() {
   local line myid
-  secure=false
   address="$(property clientPortAddress)"
   port="$(property clientPort)"
   if [ -z "$port" ]; then
@@ -447,7 +446,7 @@ find_client_port() {
     case "$line" in
       *\;*)
         line="${line#*;}"
-        case "$line" in \;*) secure=true line="${line#;}" address="$(property secureClientPortAddress)" ;; esac
+        case "$line" in \;*) line="${line#;}" address="$(property secureClientPortAddress)" ;; esac
         line="${line%%;*}"
         port="${line##*:}"
         if [ "$line" != "$port" ]; then
@@ -459,7 +458,6 @@ find_client_port() {
   if [ -z "$port" ]; then
     port="$(property secureClientPort)"
     address="$(property secureClientPortAddress)"
-    secure=true
   fi
   address="${address#\[}"
   address="${address%\]}"
@@ -467,46 +465,22 @@ find_client_port() {
   [ -n "$port" ]
 }
 
-# Asks a four-letter word with the keys in CLIENT_JVMFLAGS, or with those of the server itself.
-ask_by_tls() {
-  local part classpath="" user_flags tool_flags
-  for part in launchers status client config model wire tls spi; do
-    classpath="$classpath:$(echo "$ZOOLIBDIR/zookit-$part-"*.jar)"
-  done
-  read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
-  default_tool_flags
-  "$JAVA" -Xmx64m "${tool_flags[@]}" "${user_flags[@]}" \
-    "-Dzookit.config=$ZOOCFG" -cp "${classpath#:}:$(echo "$ZOOLIBDIR/slf4j-api-"*.jar)" \
-    org.apache.zookeeper.client.FourLetterWordMain "$address" "$port" "$1" true
-}
-
 status() {
-  if ! find_client_port; then
-    echo "Unable to find either secure or unsecure client port in any configs. Terminating."
-    exit 1
-  fi
-  echo "Client port found: $port. Client address: $address. Client SSL: $secure."
-  local mode=""
-  if [ "$secure" = true ]; then
-    if ! compgen -G "$ZOOLIBDIR/zookit-client-*.jar" > /dev/null; then
-      echo "A status query over TLS needs the tools, which this distribution omits. Set clientPort, or remove the line -tools from its plugin list."
-      exit 1
-    fi
-    mode="$(ask_by_tls srvr | grep '^Mode:')"
-  # With "sh zkServer.sh", where sh is a bash, a failed exec would end the script.
-  elif { command exec 3<> "/dev/tcp/$address/$port"; } 2> /dev/null; then
-    echo -n srvr >&3
-    local line
-    while IFS= read -r -t 10 line <&3; do
-      case "$line" in Mode:*) mode="$line" ;; esac
+  local part jar classpath="" user_flags tool_flags
+  for part in zookit-launchers zookit-config zookit-wire zookit-model zookit-status zookit-client zookit-tls zookit-spi slf4j-api; do
+    for jar in "$ZOOLIBDIR/$part-"*.jar; do
+      classpath="$classpath:$jar"
     done
-    exec 3>&-
-  fi
-  if [ -z "$mode" ]; then
-    echo "Error contacting service. It is probably not running."
-    exit 1
-  fi
-  echo "$mode"
+  done
+  # JVMFLAGS also holds the server's heap, agents and JMX port, so only the properties for TLS are taken from it.
+  local flag properties=()
+  read_flags "${JVMFLAGS:-}"
+  for flag in "${user_flags[@]}"; do
+    case "$flag" in -Dzookeeper.* | -Djavax.net.* | -Djava.security.*) properties+=("$flag") ;; esac
+  done
+  read_flags "${CLIENT_JVMFLAGS:-}"
+  default_tool_flags
+  "$JAVA" -XX:-UsePerfData "${tool_flags[@]}" "${user_flags[@]}" "${properties[@]}" -cp "${classpath#:}" io.zookit.launchers.ServerStatusMain "$ZOOCFG"
 }
 
 print_command() {

@@ -4,10 +4,8 @@ setlocal
 call "%~dp0zkEnv.cmd"
 if "%~1"=="takeover" echo takeover runs its commands with sh and is not available on Windows. Run zkTool.sh on another system. 1>&2
 if "%~1"=="takeover" exit /b 2
-set ZOOSECURE=
-for %%V in (backup restore history read export recover undelete top session owner slow status move-leader drain member reload resync purge) do if "%~1"=="%%V" set ZOOSECURE=--add-modules io.zookit.tls,io.zookit.sasl
 rem Java prints its warnings on standard output, which may carry a backup.
 set ZOOOUTPUT=
 if "%~1"=="backup" set ZOOOUTPUT=-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr
-"%JAVA%" %ZOOOUTPUT% %ZOOHEAP% -Dzookit.log.level=OFF -Dzookit.log.console=NONE "-Dlogback.configurationFile=%ZOOLOGBACK%" %CLIENT_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" "-Dzookit.config=%ZOOCFG%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT %ZOOSECURE% -m io.zookit.cli/io.zookit.cli.Main %*
+"%JAVA%" %ZOOOUTPUT% %ZOOHEAP% -Dzookit.log.level=OFF -Dzookit.log.console=NONE "-Dlogback.configurationFile=%ZOOLOGBACK%" %CLIENT_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" "-Dzookit.config=%ZOOCFG%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT,io.zookit.tls,io.zookit.sasl -m io.zookit.cli/io.zookit.cli.Main %*
 exit /b %ERRORLEVEL%

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
-# Tools for stored data and configurations: zkTool.sh help. docs/reference/tools.md says what each is for. Stop the server first: a tool
-# takes the same lock. zkTool.sh takeover exchanges the members of a running ensemble. Exit codes: 0 nothing wrong, 1 something found, 2 invocation or configuration, 3 data.
+# Operates a running ensemble, and inspects stored data and configurations. See zkTool.sh --help and docs/reference/tools.md.
 
 script="${BASH_SOURCE[0]}"
 while [ -L "$script" ]; do
@@ -31,12 +30,6 @@ java_command=("$JAVA")
 if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
   java_command+=("--sun-misc-unsafe-memory-access=allow")
 fi
-# What speaks to a server may do so by TLS. All others leave these two to the plugins, each of which has its own.
-secure_modules=()
-case "$1" in
-  backup | restore | history | read | export | recover | undelete | resync | purge | takeover | --cert* | --key* | --cacert*) secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
-  shadow) [ "${2:-}" != init ] || secure_modules=(--add-modules "io.zookit.tls,io.zookit.sasl") ;;
-esac
 # check-config compares the data with the server's heap, so it runs with the same one. It also needs the server's system properties.
 is_memory_flag() {
   case "$1" in
@@ -45,7 +38,7 @@ is_memory_flag() {
     *) return 1 ;;
   esac
 }
-if [ "$1" = check-config ]; then
+if [ "$1" = check-config ] || [ "$1" = doctor ]; then
   flags=()
   read_flags "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do
@@ -71,7 +64,7 @@ fi
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
 tool_flags=()
-modules=(--module-path "$ZOOLIBDIR" --add-modules ALL-DEFAULT "${secure_modules[@]}")
+modules=(--module-path "$ZOOLIBDIR" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl")
 [ "$JAVA_FEATURE_VERSION" -lt 22 ] || modules+=("--enable-native-access=io.zookit.kernel")
 main=("${modules[@]}" -m io.zookit.cli/io.zookit.cli.Main)
 # Returns whether the user's options set a class path, which use_class_path would replace, or refer to modules.
@@ -105,7 +98,7 @@ use_class_path() {
 }
 case "$1" in
   # These commands process little data, so they start faster without the optimizing compiler and a concurrent collector. They load no plugins,
-  # so they can run from the class path, which spares Java the resolution of modules.
+  # so they can run from the class path, which spares Java the resolution of modules. This affects only their speed.
   status | session | owner | top | slow | move-leader | drain | member | reload | help | -h | --help)
     default_tool_flags
     # Few methods run often enough to repay their compilation.

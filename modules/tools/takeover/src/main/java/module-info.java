@@ -3,6 +3,7 @@ module io.zookit.takeover {
     requires info.picocli;
     requires io.zookit.backup;
     requires io.zookit.client;
+    requires io.zookit.config;
     requires io.zookit.status;
     requires static org.jspecify;
 

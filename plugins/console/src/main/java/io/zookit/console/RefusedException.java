@@ -23,7 +23,7 @@ final class RefusedException extends RuntimeException {
     }
 
     static RefusedException loginRequired() {
-        return new RefusedException(UNKNOWN, "log in to access znodes");
+        return new RefusedException(UNKNOWN, "log in to access znodes and diagnostics");
     }
 
     /** Converts an error code from the server. */

@@ -5,11 +5,11 @@ import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.Sample;
 import io.zookit.spi.metrics.WatchedServer;
+import io.zookit.status.SessionFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -191,17 +191,17 @@ final class ServerTables {
 
     /** Collects the rows that match a filter, up to the row limit. */
     private static final class Rows {
-        private final String filter;
+        private final SessionFilter filter;
         private final List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         private int total;
         private long chars;
 
         Rows(String filter) {
-            this.filter = filter.toLowerCase(Locale.ROOT);
+            this.filter = new SessionFilter(filter);
         }
 
         void add(String text, Map<String, @Nullable Object> row) {
-            if (text.toLowerCase(Locale.ROOT).contains(filter)) {
+            if (filter.test(text)) {
                 total++;
                 if (rows.size() < ROWS_MAX && chars < ResponseLimits.PAGE_CHARS) {
                     chars += String.valueOf(row.get("path")).length();

@@ -14,8 +14,9 @@ import java.util.List;
  *
  * @param ids {@code user:hash}, as in ACLs
  * @param algorithm the message digest algorithm of the hashes
+ * @param required the authentication that the server enforces
  */
-record Users(List<String> ids, String algorithm) {
+record Users(List<String> ids, String algorithm, RequiredSchemes required) {
     /**
      * Reads the users from the settings.
      *
@@ -26,7 +27,7 @@ record Users(List<String> ids, String algorithm) {
         String text = settings.text("users").orElse("");
         if (text.isBlank()) {
             // Return early, because loading the first message digest would slow down startup.
-            return new Users(List.of(), algorithm);
+            return new Users(List.of(), algorithm, RequiredSchemes.of(settings));
         }
         int hashBytes;
         try {
@@ -44,7 +45,7 @@ record Users(List<String> ids, String algorithm) {
                     "users",
                     "expected digest ids, user:hash, separated by commas; a hash is base64 of " + hashBytes + " bytes");
         }
-        return new Users(ids, algorithm);
+        return new Users(ids, algorithm, RequiredSchemes.of(settings));
     }
 
     private static boolean isId(String id, int hashBytes) {

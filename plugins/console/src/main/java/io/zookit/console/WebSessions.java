@@ -88,7 +88,7 @@ final class WebSessions implements AutoCloseable {
         Optional<WebSession> visitor;
         synchronized (this) {
             visitor = user(token, address);
-            if (visitor.isEmpty() && isGuest(request)) {
+            if (visitor.isEmpty() && isGuest(request) && known.required().admit(request.client(), false)) {
                 visitor = Optional.of(guest(request.client()));
                 left = guests.size() > GUESTS_MAX ? removeFirst(guests) : null;
             }
@@ -190,6 +190,13 @@ final class WebSessions implements AutoCloseable {
         if (!known.have(credentials)) {
             attempts.failed(address);
             throw new RefusedException(RefusedException.UNKNOWN, "invalid user name or password");
+        }
+        if (!known.required().admit(client, true)) {
+            throw new RefusedException(
+                    RefusedException.FORBIDDEN,
+                    "the server requires authentication with "
+                            + String.join(" or ", known.required().schemes())
+                            + ", and the console supports only digest and x509");
         }
         byte[] number = new byte[TOKEN_BYTES];
         random.nextBytes(number);

@@ -10,6 +10,7 @@ import io.zookit.subtree.InProcessClient;
 import io.zookit.subtree.Response;
 import io.zookit.subtree.ZnodeRequest;
 import io.zookit.subtree.ZnodeSession;
+import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,13 +99,18 @@ final class Znodes implements AutoCloseable {
     /** Sends a control request, and returns the body of its response. */
     JuteReader control(int action, long argument, byte[] payload) {
         Response response = client.control(action, argument, payload);
-        if (response.code() == ErrorCode.NO_AUTH || response.code() == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH) {
+        if (response.code() == ErrorCode.NO_AUTH) {
             throw new RefusedException(
                     RefusedException.FORBIDDEN,
                     "this view is for operators; log in as a superuser, or as a user who may write "
                             + ZnodePath.CONFIG);
         }
         return check(response, "the query");
+    }
+
+    /** Returns whether the client may send queries. A request for an unknown result has no effect, and is not audited. */
+    boolean isOperator() {
+        return client.control(ControlRequest.QUERY_RESULT, 0, new byte[0]).code() == ErrorCode.OK;
     }
 
     /** Pipelines one read for each path, and returns the responses in order. */

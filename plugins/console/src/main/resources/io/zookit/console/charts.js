@@ -2,17 +2,20 @@
 
 import {element, told} from './dom.js';
 import {get} from './server.js';
+import {numberColumn, Table, textColumn} from './table.js';
 
 export class MetricsView {
   /** @param charts the element with the charts */
   constructor(box, charts) {
     this.filter = element('input', {
-      type: 'search', 'aria-label': 'Filter metrics', placeholder: 'Filter', input: () => this.list(),
+      type: 'search', 'aria-label': 'Filter metrics', placeholder: 'Filter; also finds zeros', input: () => this.list(),
     });
-    this.all = element('tbody');
+    this.all = new Table('Metrics', [
+      textColumn('Name', 'name', {class: 'mono'}), numberColumn('Value', 'value', String), textColumn('Description', 'meaning', {class: 'wide kind'}),
+    ], 'No metric matches.');
     this.last = {metrics: []};
     this.details = element('details', {toggle: () => told(() => this.load()), id: 'numbers'},
-      element('summary', {}, 'All metrics'), this.filter, element('div', {class: 'card grid'}, element('table', {}, this.all)));
+      element('summary', {}, 'All metrics'), this.filter, this.all.box);
     box.append(charts, this.details);
   }
 
@@ -25,10 +28,8 @@ export class MetricsView {
 
   list() {
     const wanted = this.filter.value.toLowerCase();
-    this.all.replaceChildren(...this.last.metrics.flatMap(metric => Object.entries(metric.values)
-      .filter(([name]) => name.toLowerCase().includes(wanted))
-      .map(([name, value]) => element('tr', {},
-        element('th', {scope: 'row', class: 'mono'}, name), element('td', {class: 'number'}, String(value)),
-        element('td', {class: 'wide kind'}, metric.meaning)))));
+    this.all.show(this.last.metrics.flatMap(({values, meaning}) => Object.entries(values)
+      .filter(([name, value]) => wanted ? name.toLowerCase().includes(wanted) : Number(value))
+      .map(([name, value]) => ({name, value, meaning}))));
   }
 }

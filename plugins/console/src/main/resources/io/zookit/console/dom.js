@@ -2,6 +2,9 @@
 
 export const byId = id => document.getElementById(id);
 
+/** Escapes the invisible characters that reorder the text around them. */
+export const visible = text => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, character => `\\u${character.charCodeAt(0).toString(16)}`);
+
 /** An element: attributes by name, listeners by the name of their event, and what it contains. */
 export function element(tag, attributes = {}, ...content) {
   const made = document.createElement(tag);
@@ -12,13 +15,22 @@ export function element(tag, attributes = {}, ...content) {
       made.setAttribute(name, value === true ? '' : value);
     }
   }
-  made.append(...content.flat(Infinity).filter(each => each != null && each !== false));
+  made.append(...content.flat(Infinity).filter(each => each != null && each !== false).map(each => typeof each === 'string' ? visible(each) : each));
   return made;
+}
+
+/** Replaces the content only if it differs, which preserves the user's text selection. */
+export function render(box, ...content) {
+  const next = box.cloneNode(false);
+  next.append(...content);
+  if (!next.isEqualNode(box)) {
+    box.replaceChildren(...next.childNodes);
+  }
 }
 
 /** Shows an error, or with isInfo a result, until the next action. An empty text hides it. */
 export function notice(text, isInfo = false) {
-  byId('notice').textContent = text ?? '';
+  byId('notice').textContent = visible(text ?? '');
   byId('notice').className = `callout ${isInfo ? 'info' : 'bad'}`;
   byId('notice').hidden = !text;
 }
@@ -68,7 +80,7 @@ export function ask(title, fields, action, step, {danger = false, wide = false, 
           resolve(await step(new FormData(form), closed.signal) ?? true);
           dialog.close();
         } catch (failure) {
-          problem.textContent = failure.message;
+          problem.textContent = visible(failure.message);
           problem.hidden = false;
         } finally {
           submit.disabled = back.disabled = false;

@@ -3,6 +3,7 @@
 import {ask, element, notice, told} from './dom.js';
 import {count, dateTime, plural, sentence} from './format.js';
 import {get, post} from './server.js';
+import {numberColumn, Table, textColumn} from './table.js';
 import {bytesOf, read} from './values.js';
 
 const PAGE = 50;
@@ -113,21 +114,21 @@ export class HistoryView {
 
   async loadDeletions(limit) {
     const {deletions, groups, more} = await get('deletions', {path: this.path, limit, grouped: true});
-    const row = deletion => element('tr', {},
-      element('td', {}, dateTime(deletion.time)),
-      element('td', {class: 'mono'}, deletion.session),
-      element('td', {class: 'mono path'}, deletion.root),
-      element('td', {}, count(deletion.znodes)),
-      element('td', {}, this.restore && element('button', {click: () => told(() => this.restore(this.path, {deletion: deletion.lastZxid}))}, 'Undelete')));
+    const undo = deletion => this.restore && element('button', {click: () => told(() => this.restore(this.path, {deletion: deletion.lastZxid}))}, 'Undelete');
+    const table = new Table('Recent deletions', [
+      textColumn('Time', 'time', {cell: deletion => dateTime(deletion.time)}),
+      textColumn('Session', 'session', {class: 'mono secondary'}),
+      textColumn('Root path', 'root', {class: 'mono text'}),
+      numberColumn('Znodes', 'znodes'),
+      {title: '', cell: undo},
+    ]);
     const older = limit < DELETIONS_MAX
       ? element('button', {click: () => told(() => this.loadDeletions(DELETIONS_MAX))}, 'Load older deletions')
       : element('p', {class: 'kind'}, 'zkTool.sh undelete --list shows older deletions.');
     this.deletions.hidden = deletions.length === 0;
     this.deletions.replaceChildren(
       element('h3', {}, 'Recent deletions'),
-      element('div', {class: 'card grid'}, element('table', {},
-        element('thead', {}, element('tr', {}, ['Time', 'Session', 'Root path', 'Znodes', ''].map(label => element('th', {scope: 'col'}, label)))),
-        element('tbody', {}, deletions.map(row)))),
+      table.show(deletions),
       ...groups.slice(0, limit).map(group => element('p', {class: 'kind path'}, `${count(group.deletions)} more deletions below ${group.parent}`)),
       ...more ? [element('div', {}, older)] : [],
       element('h3', {}, 'Changes'));

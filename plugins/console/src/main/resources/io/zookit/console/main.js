@@ -1,20 +1,22 @@
 // The page: its views, the URL that selects them, and the login.
 
 import {MetricsView} from './charts.js';
-import {DiagnosticsView} from './diagnostics.js';
 import {ask, byId, confirmDiscard, element, hasUnsavedDialog, told} from './dom.js';
+import {hashOf} from './links.js';
 import {startLiveUpdates} from './live.js';
+import {loadView, slowView, watchesView} from './load.js';
 import {Overview} from './overview.js';
 import {poll} from './poll.js';
+import {userChanged} from './report.js';
 import {CHARTS, ChartPanel, Samples} from './samples.js';
 import {SearchView} from './search.js';
 import {get, post} from './server.js';
+import {SessionsView} from './sessions.js';
 import {StatusFeed} from './status.js';
-import {FilteredTable, SESSIONS, WATCHES} from './tables.js';
 import {Tree} from './tree.js';
 import {ZnodeView} from './znode.js';
 
-const TABS = ['overview', 'znodes', 'sessions', 'watches', 'metrics', 'diagnostics'];
+const TABS = ['overview', 'znodes', 'sessions', 'load', 'slow', 'watches', 'metrics'];
 const CHART_MILLIS = 2500;
 
 /** The user and their permissions; empty until the server has responded. */
@@ -26,9 +28,12 @@ let last = {view: 'znodes', path: '/'};
 
 const tree = new Tree(byId('tree'), path => place().tab === 'znodes' && go(place().view, path, true));
 const znode = new ZnodeView(byId('znode'), go, path => tree.reveal(path));
-const sessions = new FilteredTable(byId('sessions'), 'sessions', SESSIONS);
-const watches = new FilteredTable(byId('watches'), 'watches', WATCHES);
-const diagnostics = new DiagnosticsView(byId('diagnostics'));
+const reports = {
+  sessions: new SessionsView(byId('sessions')),
+  load: loadView(byId('load')),
+  slow: slowView(byId('slow')),
+  watches: watchesView(byId('watches')),
+};
 const samples = new Samples();
 const panels = {overview: new ChartPanel(samples, CHARTS.slice(0, 6)), metrics: new ChartPanel(samples, CHARTS)};
 const overview = new Overview(byId('overview'), panels.overview.box);
@@ -62,16 +67,21 @@ function decoded(part) {
   }
 }
 
-/** The view and the znode are in the URL's fragment, which browsers do not send to servers. */
+/** The view, its subject and its filter are in the URL's fragment, which browsers do not send to servers. */
 function place() {
-  const [name, ...path] = location.hash.slice(2).split('/').map(decoded);
-  const view = [...TABS, 'history'].includes(name) ? name : TABS[0];
-  return {view, tab: view === 'history' ? 'znodes' : view, path: '/' + path.filter(each => each).join('/')};
+  const [, name, path = '', query] = /^(?:#\/?)?([a-z]*)(?:(\/.*)|\?(.*))?/.exec(location.hash);
+  // Earlier releases had the sessions of the ensemble below "diagnostics".
+  const view = [...TABS, 'history'].includes(name) ? name : name === 'diagnostics' ? 'sessions' : TABS[0];
+  return {
+    view,
+    tab: view === 'history' ? 'znodes' : view,
+    path: '/' + path.split('/').filter(each => each).map(decoded).join('/'),
+    filter: new URLSearchParams(query).get('filter') ?? '',
+  };
 }
 
-function go(view, path = '/', fromTree = false) {
-  // The slash keeps the fragment from matching an element's id, to which the browser would scroll.
-  const hash = '#/' + view + (view === 'znodes' || view === 'history' ? path.split('/').map(encodeURIComponent).join('/') : '');
+function go(view, path = '', fromTree = false) {
+  const hash = hashOf(view, path);
   return told(async () => {
     if (znode.dirty && !await confirmDiscard()) {
       await tree.reveal(place().path);
@@ -102,16 +112,11 @@ async function show(fromTree = false) {
     byId(`tab-${each}`).setAttribute('aria-selected', String(each === tab));
     byId(`tab-${each}`).tabIndex = each === tab ? 0 : -1;
   }
-  switch (tab) {
-    case 'sessions': return sessions.show();
-    case 'watches': return watches.show();
-    case 'diagnostics': return diagnostics.show();
-    case 'znodes':
-      last = {view, path};
-      return visitor.reads ? showZnode(view, path, fromTree) : showClosed();
-    default:
-      updateCharts();
+  if (tab === 'znodes') {
+    last = {view, path};
+    return visitor.reads ? showZnode(view, path, fromTree) : showClosed();
   }
+  return tab in reports ? reports[tab].show(place()) : void updateCharts();
 }
 
 async function showZnode(view, path, fromTree) {
@@ -129,7 +134,7 @@ async function showZnode(view, path, fromTree) {
 
 function showClosed() {
   const text = visitor.canLogIn ? 'Log in to access znodes.'
-    : 'Access to znodes from another machine requires a login. Add users to management.console.users in zoo.cfg.';
+    : 'Access to znodes requires a login. Add users to management.console.users in zoo.cfg.';
   byId('znode').replaceChildren(...'reads' in visitor ? [element('p', {class: 'card empty'}, text)] : []);
 }
 
@@ -146,6 +151,7 @@ async function loadVisitor() {
 }
 
 async function begin() {
+  userChanged();
   await loadVisitor();
   // A user whose login has expired can log in again without losing an edit.
   if (!znode.dirty) {

@@ -1,8 +1,9 @@
 // The overview: health, members, fault tolerance and recent elections.
 
-import {element} from './dom.js';
+import {element, render} from './dom.js';
 import {NONE, bytes, compact, count, dateTime, duration, plural, sentence} from './format.js';
 import {healthOf} from './status.js';
+import {numberColumn, Table, textColumn} from './table.js';
 
 const STATES = {
   serving: {label: 'Serving', tone: 'good'},
@@ -36,43 +37,32 @@ function digest(member) {
   return member.digest === 'mismatch' ? element('span', {class: 'badge bad'}, 'Mismatch') : member.digest === 'ok' ? 'OK' : NONE;
 }
 
-/** Columns that are optional appear only if some member has the field. */
 const MEMBER_COLUMNS = [
-  {title: 'Id', cell: (member, status) => [
-    element('strong', {}, String(member.id ?? NONE)), member.id === status.self && element('small', {}, ' this server')]},
-  {title: 'State', cell: state},
-  {title: 'Role', cell: role},
-  {title: 'Address', cell: member => member.address ?? member.quorum_address ?? NONE, class: 'mono'},
-  {title: 'Zxid', cell: member => member.zxid ?? NONE, class: 'mono'},
-  {title: 'Lag', hint: 'Transactions behind the leader', cell: member => count(member.lag), class: 'number'},
-  {title: 'Ack p99', hint: 'Acknowledgment latency, measured by the leader', optional: 'slowest', class: 'number',
-    cell: member => member.slowest == null ? NONE : `${compact(member.slowest)} ms`},
-  {title: 'Queue', hint: 'Packets that the leader has yet to send', optional: 'queued', cell: member => count(member.queued), class: 'number'},
-  {title: 'Clients', cell: member => count(member.clients), class: 'number'},
-  {title: 'Heap headroom', hint: 'Room for more data', cell: member => bytes(member.heap_headroom_bytes), class: 'number'},
-  {title: 'Disk headroom', cell: member => bytes(member.disk_headroom_bytes), class: 'number'},
-  {title: 'Digest', cell: digest},
-  {title: 'Version', cell: member => member.version?.replace(/^.*-zookit-/, 'Zookit ') ?? NONE},
+  textColumn('Id', 'id', {cell: (member, status) => [
+    element('strong', {}, String(member.id ?? NONE)), member.id === status.self && element('small', {}, ' this server')]}),
+  textColumn('State', 'state', {cell: state}),
+  textColumn('Role', 'role', {cell: role}),
+  textColumn('Address', 'address', {cell: member => member.address ?? member.quorum_address ?? NONE, class: 'mono'}),
+  textColumn('Zxid', 'zxid', {class: 'mono'}),
+  numberColumn('Lag', 'lag', count, {hint: 'Transactions behind the leader'}),
+  numberColumn('Ack p99', 'slowest', millis => `${compact(millis)} ms`, {hint: 'Acknowledgment latency, measured by the leader', optional: 'slowest'}),
+  numberColumn('Queue', 'queued', count, {hint: 'Packets that the leader has yet to send', optional: 'queued'}),
+  numberColumn('Clients', 'clients'),
+  numberColumn('Heap headroom', 'heap_headroom_bytes', bytes, {hint: 'Room for more data'}),
+  numberColumn('Disk headroom', 'disk_headroom_bytes', bytes),
+  textColumn('Digest', 'digest', {cell: digest}),
+  textColumn('Version', 'version', {cell: member => member.version?.replace(/^.*-zookit-/, 'Zookit ') ?? NONE}),
 ];
 
 const ELECTION_COLUMNS = [
-  {title: 'Started', cell: election => dateTime(election.time)},
-  {title: 'Result', cell: election => election.duration_millis == null ? element('span', {class: 'badge warn'}, 'In progress')
-    : election.leader == null ? 'Completed' : `Server ${election.leader} leads`},
-  {title: 'Epoch', cell: election => count(election.epoch), class: 'number'},
-  {title: 'Duration', cell: election => election.duration_millis == null ? NONE : duration(election.duration_millis), class: 'number'},
-  {title: 'Reported by', cell: election => `Server ${election.member}`},
-  {title: 'Reason', cell: election => capitalized(election.reason), class: 'wide'},
+  textColumn('Started', 'time', {cell: election => dateTime(election.time)}),
+  textColumn('Result', 'leader', {cell: election => election.duration_millis == null ? element('span', {class: 'badge warn'}, 'In progress')
+    : election.leader == null ? 'Completed' : `Server ${election.leader} leads`}),
+  numberColumn('Epoch', 'epoch'),
+  numberColumn('Duration', 'duration_millis', duration),
+  textColumn('Reported by', 'member', {cell: election => `Server ${election.member}`}),
+  textColumn('Reason', 'reason', {cell: election => capitalized(election.reason), class: 'wide'}),
 ];
-
-function table(columns, rows, status) {
-  const shown = columns.filter(column => !column.optional || rows.some(row => row[column.optional] != null));
-  return element('table', {},
-    element('thead', {}, element('tr', {}, shown.map(column =>
-      element('th', {scope: 'col', title: column.hint, class: column.class === 'number' && 'number'}, column.title)))),
-    element('tbody', {}, rows.map(row => element('tr', {}, shown.map(column =>
-      element('td', {class: column.class}, column.cell(row, status)))))));
-}
 
 function figure(label, value, tone) {
   return element('div', {class: tone}, element('dt', {}, label), element('dd', {}, value));
@@ -92,29 +82,22 @@ function figures(status) {
   ];
 }
 
-/** Replaces the content only if it differs, which preserves the user's text selection. */
-function render(box, ...content) {
-  const next = box.cloneNode(false);
-  next.append(...content);
-  if (!next.isEqualNode(box)) {
-    box.replaceChildren(...next.childNodes);
-  }
-}
-
 export class Overview {
   /** @param charts the element with the charts */
   constructor(box, charts) {
     this.summary = element('section', {id: 'summary', class: 'card', 'aria-label': 'Health'}, element('p', {class: 'kind'}, 'Loading…'));
-    this.members = element('div', {id: 'members', class: 'card grid', tabindex: 0, role: 'region', 'aria-label': 'Members'});
-    this.elections = element('div', {id: 'elections', class: 'card grid', tabindex: 0, role: 'region', 'aria-label': 'Elections'});
+    this.members = new Table('Members', MEMBER_COLUMNS);
+    this.members.box.id = 'members';
+    this.elections = new Table('Elections', ELECTION_COLUMNS, 'No elections have been reported.');
+    this.elections.box.id = 'elections';
     this.all = false;
     this.more = element('button', {class: 'link', hidden: true, click: () => {
       this.all = !this.all;
       this.show(this.feed);
     }});
-    this.memberSection = element('section', {hidden: true}, element('div', {class: 'heading'}, element('h2', {}, 'Members')), this.members);
+    this.memberSection = element('section', {hidden: true}, element('div', {class: 'heading'}, element('h2', {}, 'Members')), this.members.box);
     this.electionSection = element('section', {hidden: true},
-      element('div', {class: 'heading'}, element('h2', {}, 'Recent elections'), this.more), this.elections);
+      element('div', {class: 'heading'}, element('h2', {}, 'Recent elections'), this.more), this.elections.box);
     box.append(this.summary, this.memberSection, charts, this.electionSection);
   }
 
@@ -134,11 +117,10 @@ export class Overview {
         status.problems.length > 0 && element('ul', {}, status.problems.map(problem => element('li', {}, sentence(problem))))),
       element('dl', {}, figures(status)));
     this.memberSection.hidden = false;
-    render(this.members, table(MEMBER_COLUMNS, status.members, status));
+    this.members.show(status.members, status);
     this.electionSection.hidden = status.standalone;
     this.more.hidden = status.elections.length <= ELECTIONS_SHOWN;
     this.more.textContent = this.all ? 'Show fewer' : `Show all ${status.elections.length}`;
-    render(this.elections, status.elections.length === 0 ? element('p', {class: 'empty'}, 'No elections have been reported.')
-      : table(ELECTION_COLUMNS, this.all ? status.elections : status.elections.slice(0, ELECTIONS_SHOWN), status));
+    this.elections.show(this.all ? status.elections : status.elections.slice(0, ELECTIONS_SHOWN));
   }
 }

@@ -1,5 +1,6 @@
 // What the page asks of the server, and has it do.
 
+import {visible} from './dom.js';
 import {sentence} from './format.js';
 
 const REQUESTS = '/console/api/';
@@ -20,7 +21,7 @@ async function answer(request) {
   }
   const facts = await response.json().catch(() => ({error: `The server returned an invalid response with status ${response.status}.`, invalid: true}));
   if (!response.ok || facts.invalid) {
-    throw new Failure(response.status, sentence(String(facts.error)));
+    throw new Failure(response.status, visible(sentence(String(facts.error))));
   }
   return facts;
 }

@@ -1,6 +1,6 @@
 // Dialogs for operations on a whole subtree: delete, export and import. Each runs in steps, so it can show progress and be canceled.
 
-import {ask, element} from './dom.js';
+import {ask, element, visible} from './dom.js';
 import {bytes, count, plural} from './format.js';
 import {get, post} from './server.js';
 
@@ -35,7 +35,7 @@ export async function deleteSubtree(znode) {
       element('input', {name: 'name', required: true, autocomplete: 'off', spellcheck: 'false'})),
     growing, progress,
   ], `Delete ${plural(total, 'znode')}`, async (form, signal) => {
-    if (form.get('name') !== name) {
+    if (visible(form.get('name')) !== visible(name)) {
       throw new Error('The name does not match.');
     }
     const confirmed = form.has('growing') ? COUNT_UNLIMITED : total;

@@ -56,10 +56,16 @@ final class ConsoleServer implements AutoCloseable {
     }
 
     ConsoleServer(Path directory, boolean writes, boolean keeperProtocol) {
+        this(directory, writes, keeperProtocol, "");
+    }
+
+    ConsoleServer(Path directory, boolean writes, boolean keeperProtocol, String enforcedScheme) {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
                 .set("admin.enableServer", "false")
+                .set("enforce.auth.enabled", !enforcedScheme.isEmpty())
+                .set("enforce.auth.schemes", enforcedScheme)
                 .set("plugin.transport", "selector")
                 .set("plugin.storage", "memory")
                 .set("plugin.auth", "world,ip,digest")

@@ -94,7 +94,7 @@ class LoginTest {
     void credentialsAreForgottenInTime() throws InterruptedException {
         CountDownLatch later = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
-        Users users = new Users(List.of(ConsoleServer.ANN), "SHA1");
+        Users users = new Users(List.of(ConsoleServer.ANN), "SHA1", new RequiredSchemes(List.of()));
         WebSessions visitors =
                 new WebSessions(new Starting(), users, false, clock, new SessionCache(Optional::empty), work -> {
                     Thread thread = new Thread(() -> {

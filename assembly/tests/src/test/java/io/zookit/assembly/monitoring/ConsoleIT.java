@@ -206,6 +206,25 @@ class ConsoleIT {
     }
 
     @Test
+    void aDirectionOverrideInAPathIsShownAsAnEscape() throws Exception {
+        create(client.zk(), "/shop/a\u202eb", "");
+        open("znodes/shop/a%E2%80%AEb");
+        browser.until("document.querySelector('#znode h2')?.textContent === " + Chromium.quoted("/shop/a\\u202eb"));
+        assertEquals(false, browser.value("document.body.innerText.includes('\u202e')"));
+    }
+
+    @Test
+    void aTableSortsAndHidesZeros() {
+        String values = "[...document.querySelectorAll('#numbers td.number')].map(cell => Number(cell.textContent))";
+        open("metrics");
+        browser.click("summary", "All metrics");
+        browser.click("#numbers th button", "Value");
+        assertEquals(
+                true,
+                browser.value(values + ".every((value, i, all) => value !== 0 && (i === 0 || all[i - 1] >= value))"));
+    }
+
+    @Test
     void everythingIsReachedByKeyboard() {
         value("/");
         for (int i = 0; i < 10 && !"tree".equals(browser.value("document.activeElement.id")); i++) {
@@ -356,10 +375,10 @@ class ConsoleIT {
     @Test
     void clientsWatchesMembersAndNumbersHaveTheirViews() {
         open("sessions");
-        browser.until("document.querySelector('#sessions .scroll').textContent.includes('0x"
+        browser.until("document.querySelector('#sessions tbody').textContent.includes('0x"
                 + Long.toHexString(client.zk().getSessionId()) + "')");
         open("watches");
-        browser.until("document.querySelector('#watches .scroll').textContent.includes('/config/motd')");
+        browser.until("document.querySelector('#watches tbody').textContent.includes('/config/motd')");
         open("");
         browser.awaitText("#summary", "Standalone");
         open("metrics");

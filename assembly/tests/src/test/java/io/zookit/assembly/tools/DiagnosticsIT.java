@@ -199,29 +199,27 @@ class DiagnosticsIT {
                 CuratorFramework holder = ensemble.curator(3, "<b>bold", 60_000)) {
             new InterProcessMutex(holder, "/shop/job").acquire();
             ZooKeeper held = holder.getZookeeperClient().getZooKeeper();
-            browser.open("http://localhost:" + adminPort + "/console#/diagnostics");
+            browser.open("http://localhost:" + adminPort + "/console#/sessions");
             browser.awaitText("#health", "Healthy");
-            browser.awaitText(".findings", "is for operators");
+            browser.awaitText("#sessions", "Log in as an operator");
             browser.click("#login", "Log in");
             browser.type("super");
             browser.press("Tab");
             browser.type("secret");
             browser.press("Enter");
-            assertFits(browser, "digest:<b>bold", "sessions");
-            browser.click("#diagnostics button", "Load");
-            assertFits(browser, "Subtrees", "load");
-            browser.click("#diagnostics button", "Slow requests");
-            assertFits(browser, "Slowest recent log write", "slow");
-            browser.click("#diagnostics button", "Lock owner");
+            assertFits(browser, "#sessions", "digest:<b>bold");
+            browser.click("#tab-load", "");
+            assertFits(browser, "#load", "Subtrees");
+            browser.click("#tab-slow", "");
+            assertFits(browser, "#slow", "log write");
+            browser.click("#tab-watches", "");
+            assertFits(browser, "#watches", "atch");
+            browser.value("location.hash = '#/znodes/shop/job/'");
+            assertFits(browser, "#lock", "holder");
 
-            browser.type("/shop/job");
-            browser.press("Enter");
-            assertFits(browser, "holder", "owner");
-
-            browser.click("#diagnostics td button", Long.toHexString(held.getSessionId()));
-            browser.awaitText("dialog", "/shop/job/_c_");
-            browser.screenshot("diagnostics-session");
-            browser.click("dialog button", "Close session");
+            browser.click("#lock a", Long.toHexString(held.getSessionId()));
+            assertFits(browser, "#sessions .findings", "/shop/job/_c_");
+            browser.click("#sessions button", "Close session");
             browser.click("dialog [name=now]", "");
             browser.click("dialog button.danger", "Close session");
             browser.awaitText("#notice", "has ended");
@@ -229,12 +227,19 @@ class DiagnosticsIT {
         }
     }
 
-    private static void assertFits(Chromium browser, String text, String view) throws IOException {
-        browser.awaitText(".findings", text);
-        for (int width : List.of(400, 1_100)) {
-            browser.setViewport(width, 640, false);
-            assertEquals(0, browser.value("document.documentElement.scrollWidth - innerWidth"));
-            browser.screenshot("diagnostics-" + view + "-" + width);
+    private static void assertFits(Chromium browser, String view, String text) throws IOException {
+        browser.awaitText(view, text);
+        for (int width : List.of(390, 1_200)) {
+            for (boolean dark : List.of(false, true)) {
+                browser.setViewport(width, 640, dark);
+                assertEquals(0, browser.value("document.documentElement.scrollWidth - innerWidth"));
+                assertEquals(
+                        true,
+                        browser.value(
+                                "[...document.querySelectorAll('th')].filter(th => /^(User|Address)$/.test(th.textContent))"
+                                        + ".every(th => th.getBoundingClientRect().right <= innerWidth)"));
+                browser.screenshot(view.replaceAll("\\W", "") + "-" + width + (dark ? "-dark" : ""));
+            }
         }
     }
 

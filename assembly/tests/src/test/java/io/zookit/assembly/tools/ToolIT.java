@@ -79,12 +79,12 @@ class ToolIT {
                 Client client = Client.connect(server)) {
             client.zk().create("/kept", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String running = run(
-                            1,
+                            0,
                             "zkTool.sh",
                             "doctor",
                             directory.resolve("zoo.cfg").toString())
                     .text();
-            assertTrue(running.contains("in use"), running);
+            assertTrue(running.endsWith("a server would start"), running);
         }
         Path configuration = Server.writeConfiguration(directory, Ports.free());
         try (Running refused = Server.refused(DISTRIBUTION, directory)) {

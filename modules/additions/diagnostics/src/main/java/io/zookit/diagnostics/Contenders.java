@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Derives the holders and the waiters of a lock or an election from the names that Curator, kazoo and Zookit's recipes give their znodes. */
 final class Contenders {
     private static final int SEQUENCE_DIGITS = 10;
+
+    /** The time within which the next waiter of a semaphore has created its lease. */
+    private static final long HANDOVER_MILLIS = 5_000;
+
     private static final Pattern SEQUENTIAL = Pattern.compile("[0-9]{10}$");
     private static final Pattern CONTENDER =
             Pattern.compile("(lock-|latch-|__r?lock__|__READ__|__WRIT__)[0-9]{10}$|^(read|write|candidate)-");
@@ -38,6 +41,8 @@ final class Contenders {
         HOLDER,
         SHARED_HOLDER,
         WAITER,
+        /** The znodes do not show whether this lease is granted. */
+        UNKNOWN,
         /** The znode belongs to no known recipe. */
         OWNER
     }
@@ -46,41 +51,58 @@ final class Contenders {
 
     private Contenders() {}
 
-    /** Returns the ephemeral children of one znode in the order of their creation, with their roles. */
+    /** Returns the ephemeral children of one znode in the order of the queue, with their roles. */
     static List<Contender> ofLock(List<Node> children) {
         List<Contender> contenders = new ArrayList<>();
-        boolean afterWriter = false;
+        Node firstWriter = null;
         boolean afterAny = false;
         for (Node node : inOrder(children)) {
             if (node.sequence().isEmpty() || !node.matches(CONTENDER)) {
                 contenders.add(new Contender(node, Role.OWNER));
             } else if (!node.matches(COMPANION)) {
                 boolean reads = node.matches(READER);
-                boolean waits = reads ? afterWriter : afterAny;
+                // Curator gives a read lock the number of the write lock that its thread holds.
+                boolean waits =
+                        reads ? firstWriter != null && !firstWriter.sequence().equals(node.sequence()) : afterAny;
                 contenders.add(new Contender(node, waits ? Role.WAITER : reads ? Role.SHARED_HOLDER : Role.HOLDER));
-                afterWriter |= !reads;
+                firstWriter = firstWriter == null && !reads ? node : firstWriter;
                 afterAny = true;
             }
         }
         return contenders;
     }
 
-    /** Returns the contenders of a Curator semaphore. Its first waiter holds the inner lock, and has already created its lease. */
-    static List<Contender> ofSemaphore(List<Node> leases, List<Node> locks) {
+    /**
+     * Returns the contenders of a Curator semaphore. Only the first waiter, which holds the inner lock, has a lease that is not granted
+     * yet. That lease is the newest, and is granted as soon as another is deleted.
+     *
+     * @param leasesZxid the last change of the list of leases
+     * @param locksZxid the last change of the list of waiters
+     */
+    static List<Contender> ofSemaphore(
+            List<Node> leases, long leasesZxid, List<Node> locks, long locksZxid, long nowMillis) {
         List<Node> waiters = inOrder(locks);
-        return Stream.concat(
-                        inOrder(leases).stream()
-                                .filter(lease -> waiters.isEmpty()
-                                        || lease.sessionId() != waiters.get(0).sessionId()
-                                        || lease.createdZxid() < waiters.get(0).createdZxid())
-                                .map(lease -> new Contender(lease, Role.HOLDER)),
-                        waiters.stream().map(waiter -> new Contender(waiter, Role.WAITER)))
-                .toList();
+        List<Contender> contenders = new ArrayList<>();
+        for (Node lease : inOrder(leases)) {
+            boolean mayBePending = leases.size() > 1
+                    && lease.createdZxid() == leasesZxid
+                    && !waiters.isEmpty()
+                    && lease.sessionId() == waiters.get(0).sessionId()
+                    && lease.createdZxid() > waiters.get(0).createdZxid();
+            if (!mayBePending) {
+                contenders.add(new Contender(lease, Role.HOLDER));
+            } else if (locksZxid > lease.createdZxid() && nowMillis - lease.createdMillis() < HANDOVER_MILLIS) {
+                // Another thread of the session may just have got this lease, and passed the inner lock on.
+                contenders.add(new Contender(lease, Role.UNKNOWN));
+            }
+        }
+        waiters.forEach(waiter -> contenders.add(new Contender(waiter, Role.WAITER)));
+        return contenders;
     }
 
     private static List<Node> inOrder(List<Node> nodes) {
         return nodes.stream()
-                .sorted(Comparator.comparingLong(Node::createdZxid).thenComparing(Node::sequence))
+                .sorted(Comparator.comparing(Node::sequence).thenComparingLong(Node::createdZxid))
                 .toList();
     }
 }

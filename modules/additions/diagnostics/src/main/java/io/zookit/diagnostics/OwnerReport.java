@@ -39,7 +39,8 @@ final class OwnerReport {
         if (node.isEphemeral()) {
             contenders = List.of(new Contender(node(path, node), Contenders.Role.OWNER));
         } else if (leased.stream().anyMatch(each -> each.name().contains("lease-"))) {
-            contenders = Contenders.ofSemaphore(leased, children(tree, locks));
+            contenders = Contenders.ofSemaphore(
+                    leased, lastChildZxid(tree, leases), children(tree, locks), lastChildZxid(tree, locks), wallMillis);
         } else {
             contenders = Contenders.ofLock(children(tree, path));
         }
@@ -64,6 +65,11 @@ final class OwnerReport {
             }
         }
         return nodes;
+    }
+
+    private static long lastChildZxid(DataTree tree, String path) {
+        Znode parent = tree.find(path);
+        return parent == null ? 0 : parent.stat().pzxid();
     }
 
     private static Contenders.Node node(String path, Znode znode) {

@@ -21,6 +21,8 @@ class ContendersTest {
         "f1__rlock__0000000000 a2__READ__0000000001 b3__WRIT__0000000002 c4__READ__0000000003, SHARED_HOLDER SHARED_HOLDER WAITER WAITER",
         "read-f1-lock-0000000000 read-f1-__rlock__0000000001 read-f1-__READ__0000000002 a2__lock__0000000003, SHARED_HOLDER WAITER",
         "candidate-f1-0000000007 candidate-a2-0000000008, HOLDER WAITER",
+        "a__WRIT__0000000001 b__READ__0000000000, SHARED_HOLDER WAITER",
+        "a__WRIT__0000000000 b__WRIT__0000000001 c__READ__0000000000, HOLDER SHARED_HOLDER WAITER",
         "broker-1 worker-0000000001 read-only, OWNER OWNER OWNER"
     })
     void namesDetermineTheRoles(String names, String roles) {
@@ -44,6 +46,21 @@ class ContendersTest {
 
         assertEquals(
                 List.of(new Contender(held, Role.HOLDER), new Contender(waiter, Role.WAITER)),
-                Contenders.ofSemaphore(List.of(pending, held), List.of(waiter)));
+                Contenders.ofSemaphore(List.of(pending, held), 12, List.of(waiter), 11, 0));
+        assertEquals(
+                Role.UNKNOWN,
+                Contenders.ofSemaphore(List.of(pending, held), 12, List.of(waiter), 13, 0)
+                        .get(1)
+                        .role());
+        assertEquals(
+                Role.WAITER,
+                Contenders.ofSemaphore(List.of(pending, held), 12, List.of(waiter), 13, 60_000)
+                        .get(1)
+                        .role());
+        assertEquals(
+                Role.HOLDER,
+                Contenders.ofSemaphore(List.of(pending, held), 13, List.of(waiter), 11, 0)
+                        .get(1)
+                        .role());
     }
 }

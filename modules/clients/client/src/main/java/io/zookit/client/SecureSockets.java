@@ -1,12 +1,15 @@
 package io.zookit.client;
 
 import io.zookit.client.security.TlsConnector;
+import io.zookit.model.Escapes;
 import io.zookit.tls.ClientTls;
 import io.zookit.tls.HandshakeFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -41,6 +44,12 @@ public final class SecureSockets extends SSLSocketFactory {
     /** Returns whether hostname verification is enabled. */
     public boolean checksNames() {
         return tls.checksNames();
+    }
+
+    /** Returns a warning if the client's own certificate is outside its validity period. A server's rejection does not tell that. */
+    public Optional<String> certificateWarning(Instant now) {
+        return tls.validityProblem(now)
+                .map(problem -> "Warning: " + Escapes.unprintable(problem) + ". Servers reject it.");
     }
 
     /** Returns a human-readable explanation of a failure. */

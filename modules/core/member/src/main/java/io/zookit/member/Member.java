@@ -57,6 +57,7 @@ import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Replica;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds the components of an ensemble member on a {@link PipelineCore}, each after those that it calls. */
 public final class Member implements Replication, AutoCloseable {
@@ -225,11 +226,11 @@ public final class Member implements Replication, AutoCloseable {
     }
 
     /** Publishes the bound client addresses to the other members. Call once the pipeline has started. */
-    public void publishClientAddresses() {
+    public void publishClientAddresses(Optional<String> secureHost) {
         core.tasks.addAndSchedule(() -> {
             InetSocketAddress secure = core.port.secure().orElse(null);
             InetSocketAddress plain = core.port.bound().equals(secure) ? null : core.port.bound();
-            StatusAttributes.publish(attributes, plain, secure);
+            StatusAttributes.publish(attributes, plain, secure, secureHost);
         });
     }
 

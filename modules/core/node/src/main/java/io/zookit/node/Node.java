@@ -118,7 +118,7 @@ public final class Node implements AutoCloseable {
     public void start(ClientAddresses addresses) {
         pipeline.start(addresses);
         if (member != null) {
-            member.publishClientAddresses();
+            member.publishClientAddresses(addresses.secure().map(InetSocketAddress::getHostString));
         }
     }
 

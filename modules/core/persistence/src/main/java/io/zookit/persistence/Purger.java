@@ -106,6 +106,15 @@ public final class Purger {
         reportHistoryStart();
     }
 
+    /** Applies the policy on the calling thread. Returns false if it disables purging. */
+    public boolean purgeNow() {
+        synchronized (purging) {
+            purge(true);
+        }
+        reportHistoryStart();
+        return policy.purges();
+    }
+
     private void run(boolean afterSnapshot) {
         try {
             synchronized (purging) {

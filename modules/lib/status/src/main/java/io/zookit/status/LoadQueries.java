@@ -18,7 +18,8 @@ public final class LoadQueries {
     /** Every member reports the same value for a znode in these rankings. The values of the others add up. */
     private static final Set<String> REPLICATED = Set.of("paths_by_children", "paths_by_data_bytes");
 
-    private static final List<String> FIRST = List.of(
+    /** The rankings that usually show the cause of a load. */
+    public static final List<String> FIRST = List.of(
             "subtrees_by_requests_per_second", "sessions_by_requests_per_second", "users_by_requests_per_second");
 
     private final ControlChannel channel;

@@ -6,7 +6,6 @@ import io.zookit.wire.MemberQuery;
 import io.zookit.wire.MemberQuery.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,14 +30,14 @@ public final class SessionQueries {
     /**
      * Lists sessions, in the order of their ids.
      *
-     * @param filter text that the id, the user or the address contains, in any case
+     * @param filter a {@link SessionFilter} for the id, the user and the address
      * @param rowsMax the number of rows to keep; the field {@code truncated} shows whether there are more
      */
     public Fields list(String filter, int rowsMax) throws InterruptedException {
-        String wanted = filter.toLowerCase(Locale.ROOT);
+        SessionFilter wanted = new SessionFilter(filter);
         MemberRound round = new MemberRound(channel);
         Map<Long, Fields> sessions = collect(round, rowsMax + 1L, row -> Stream.of(SESSION, "user", "address")
-                .anyMatch(name -> row.text(name).toLowerCase(Locale.ROOT).contains(wanted)));
+                .anyMatch(name -> wanted.test(row.text(name))));
         return round.complete(new Fields()
                 .putRows(SESSIONS, sessions.values().stream().limit(rowsMax).toList())
                 .put("truncated", sessions.size() > rowsMax));

@@ -7,6 +7,8 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -118,6 +120,28 @@ public final class ClientTls {
     /** Returns whether hostname verification is enabled. */
     public boolean checksNames() {
         return rules.clientNames();
+    }
+
+    /** Returns why a server would reject the client's certificate at a time, if it is outside its validity period. */
+    public Optional<String> validityProblem(Instant now) {
+        if (keys.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            for (X509Certificate each :
+                    Stores.keys(StoreContent.ofKeys(keys.get())).certificates()) {
+                Instant from = each.getNotBefore().toInstant();
+                Instant until = each.getNotAfter().toInstant();
+                if (now.isBefore(from) || now.isAfter(until)) {
+                    return Optional.of("the client certificate "
+                            + each.getSubjectX500Principal().getName()
+                            + (now.isAfter(until) ? " expired at " + until : " is not valid before " + from));
+                }
+            }
+            return Optional.empty();
+        } catch (StoreException unusable) {
+            return Optional.of(unusable.text());
+        }
     }
 
     private synchronized SSLContext current() {

@@ -1,6 +1,7 @@
 package io.zookit.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -236,5 +237,35 @@ class ServerTlsTest {
         Files.delete(files.resolve("tls.crt"));
         tls.refresh();
         assertEquals("CN=next", nameShownBy(tls));
+    }
+
+    @Test
+    void theJvmsRevocationSettingIsTheDefault() {
+        System.setProperty("com.sun.net.ssl.checkRevocation", "true");
+        try {
+            assertTrue(open().mayBlockOnRemoteServers());
+            assertFalse(open("crl", "false").mayBlockOnRemoteServers());
+        } finally {
+            System.clearProperty("com.sun.net.ssl.checkRevocation");
+        }
+    }
+
+    @Test
+    void aClientPresentsItsSeparateKeyStoreAndKnowsWhenThatHasExpired() throws Exception {
+        Path own = directory.resolve("own");
+        Map<String, String> given = Map.of(
+                "ssl.keyStore.location", directory.resolve("tls").toString(),
+                "ssl.trustStore.location", directory.resolve("tls").toString(),
+                "ssl.client.keyStore.location", own.toString(),
+                "ssl.hostnameVerification", "false");
+        KeyFiles.secret(own, KeyFiles.issued("own", authority), authority);
+        ClientTls client = ClientTls.open(PluginUnderTest.settings(ClientTls.settings("ssl."), given), "ssl.");
+        SSLEngine server = open().engine(PEER);
+        Handshake.run(client.engine("localhost", 1), server);
+
+        assertEquals("CN=own", server.getSession().getPeerPrincipal().getName());
+        assertTrue(client.validityProblem(Instant.now()).isEmpty());
+        KeyFiles.secret(own, KeyFiles.expired("own", authority), authority);
+        assertTrue(client.validityProblem(Instant.now()).orElseThrow().contains("CN=own expired"));
     }
 }

@@ -13,6 +13,9 @@ public record MemberQuery(Kind kind, long argument, String path, byte[] payload)
     /** Stands for the server to which the client is connected. */
     public static final long CONNECTED_SERVER = -1;
 
+    /** The argument of {@link Kind#PURGE} that keeps what the member's own purging keeps. Builds before 6 then keep everything. */
+    public static final int CONFIGURED_RETENTION = Integer.MAX_VALUE;
+
     /** The kinds of queries. Their names are part of the protocol. */
     public enum Kind {
         /** The ids of this server, its leader and all members. */

@@ -44,6 +44,8 @@ class CodeRulesTest {
             "io.zookit.takeover.Main",
             "io.zookit.shell.Main",
             "io.zookit.launchers.Tools",
+            "io.zookit.launchers.ServerStatusMain",
+            "io.zookit.launchers.ServerStatusMain$Tls",
             "io.zookit.tck.ServerProcess",
             "io.zookit.tck.StorageProcess");
 

@@ -163,7 +163,14 @@ class LayoutRulesTest {
                             "io.zookit.wire",
                             "info.picocli",
                             "org.slf4j")),
-            Map.entry("takeover", Set.of("io.zookit.backup", "io.zookit.client", "io.zookit.status", "info.picocli")),
+            Map.entry(
+                    "takeover",
+                    Set.of(
+                            "io.zookit.backup",
+                            "io.zookit.client",
+                            "io.zookit.config",
+                            "io.zookit.status",
+                            "info.picocli")),
             Map.entry(
                     "client",
                     Set.of("io.zookit.relay", "io.zookit.subtree", "io.zookit.model", "io.zookit.wire", "org.slf4j")),

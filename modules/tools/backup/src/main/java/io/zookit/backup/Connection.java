@@ -7,9 +7,11 @@ import io.zookit.client.SessionState;
 import io.zookit.client.TokenFile;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,15 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
      */
     public @Nullable SSLSocketFactory secureSockets() {
         return isSecure(properties) ? SecureSockets.of(properties) : null;
+    }
+
+    /**
+     * Returns a warning if the client's certificate is outside its validity period.
+     *
+     * @throws IllegalArgumentException if a TLS property is invalid
+     */
+    public Optional<String> certificateWarning(Instant now) {
+        return isSecure(properties) ? SecureSockets.of(properties).certificateWarning(now) : Optional.empty();
     }
 
     /** A scheme and its secret, such as {@code digest} and {@code user:password}. */

@@ -7,8 +7,33 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Renders the command list of {@code zkTool.sh --help}, grouped by task. A command that is in no group is listed last. */
+/** Renders the command list of {@code zkTool.sh help}, grouped by task. A command that is in no group is listed last. */
 final class CommandGroups implements IHelpSectionRenderer {
+    /** The output of {@code zkTool.sh --help}, which fits a terminal of 80 by 24 characters. */
+    static final String EVERYDAY = """
+            Usage: zkTool.sh [--config DIR] COMMAND [--server HOST:PORT] [OPTION...]
+
+              status        Show the members, health and fault tolerance
+              owner         Show the holder and the waiters of a lock
+              session       List, show or close sessions
+              top           Show what causes the most load
+              slow          Show slow requests and slow disks
+              drain         Move clients and leadership off a member
+              move-leader   Make another voter the leader
+              member        Add, remove or promote a member
+              reload        Apply changes of zoo.cfg without a restart
+              history       Show the changes of a subtree
+              undelete      Recreate deleted znodes
+              recover       Return a subtree to an earlier state
+              backup        Save the znodes to a file
+              restore       Write a backup to an ensemble
+              purge         Delete old snapshots and logs
+              check-config  Check whether a server would start
+
+            Without --server, commands use ZK_SERVER, or else the local zoo.cfg.
+            "zkTool.sh help" lists all commands, and "zkTool.sh help COMMAND" the options.
+            """;
+
     private record Group(String heading, List<String> commands) {}
 
     private static final List<Group> GROUPS = List.of(
@@ -21,7 +46,6 @@ final class CommandGroups implements IHelpSectionRenderer {
             new Group(
                     "Inspect and change a data directory (stop the server first)",
                     List.of(
-                            "doctor",
                             "verify",
                             "summary",
                             "dump",
@@ -34,8 +58,8 @@ final class CommandGroups implements IHelpSectionRenderer {
     @Override
     public String render(Help help) {
         Map<String, Help> remaining = new LinkedHashMap<>();
-        help.subcommands()
-                .values()
+        help.subcommands().values().stream()
+                .filter(command -> !command.commandSpec().usageMessage().hidden())
                 .forEach(command -> remaining.put(command.commandSpec().name(), command));
         StringBuilder text = new StringBuilder();
         for (Group group : GROUPS) {

@@ -45,8 +45,10 @@ import io.zookit.cli.monitor.TopCommand;
 import io.zookit.client.TlsOption;
 import io.zookit.client.TokenFile;
 import io.zookit.config.Config;
+import io.zookit.config.ToolTarget;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
+import io.zookit.model.Escapes;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.ProductVersion;
 import java.io.BufferedReader;
@@ -65,6 +67,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point of {@code bin/zkTool.sh}. */
 @Command(
@@ -126,6 +129,9 @@ public final class Main implements ToolContext {
             description = "The plugins directory, with one subdirectory per plugin.")
     private @Nullable Path plugins;
 
+    @Option(names = "--server", hidden = true)
+    private @Nullable String servers;
+
     @Mixin
     private TlsOptions tls = new TlsOptions();
 
@@ -150,7 +156,7 @@ public final class Main implements ToolContext {
     public static void main(String[] args) {
         Map<String, String> properties =
                 new HashMap<>(TokenFile.apply(Config.processProperties(), System.getenv(TokenFile.VARIABLE)));
-        for (String name : List.of(ServerOptions.ENVIRONMENT, BackupFile.DIRECTORY_VARIABLE)) {
+        for (String name : List.of(ToolTarget.VARIABLE, ServerOptions.ENVIRONMENT, BackupFile.DIRECTORY_VARIABLE)) {
             String value = System.getenv(name);
             if (value != null) {
                 properties.put(name, value);
@@ -193,6 +199,22 @@ public final class Main implements ToolContext {
         setVersion(line, "Zookit, version: " + ProductVersion.get());
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
+        line.setParameterExceptionHandler((invalid, arguments) -> {
+            CommandLine command = invalid.getCommandLine();
+            command.getErr().println(Escapes.controls(String.valueOf(invalid.getMessage())));
+            UnmatchedArgumentException.printSuggestions(invalid, command.getErr());
+            command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help.");
+            command.getErr().flush();
+            return command.getCommandSpec().exitCodeOnInvalidInput();
+        });
+        line.setExecutionStrategy(parsed -> {
+            if (parsed.isUsageHelpRequested()) {
+                line.getOut().print(CommandGroups.EVERYDAY);
+                line.getOut().flush();
+                return ExitCodes.NORMAL;
+            }
+            return new CommandLine.RunLast().execute(parsed);
+        });
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
             // The message of a FileSystemException may be only the file name; its class gives the reason.
             boolean unexplained = failure.getMessage() == null || failure instanceof FileSystemException;
@@ -257,7 +279,11 @@ public final class Main implements ToolContext {
 
     @Override
     public Map<String, String> properties() {
-        return tls.properties(properties);
+        Map<String, String> all = new HashMap<>(tls.properties(properties));
+        if (servers != null) {
+            all.put(ToolTarget.VARIABLE, servers);
+        }
+        return all;
     }
 
     @Override

@@ -8,12 +8,16 @@ public final class Tools {
 
     /** Prints the reason and exits if a class of the tools is absent. */
     public static void require(String className) {
+        require(className, EXIT_INVALID);
+    }
+
+    static void require(String className, int exitCode) {
         try {
             Class.forName(className, false, Tools.class.getClassLoader());
         } catch (ClassNotFoundException omitted) {
             System.err.println("This command needs the tools, but " + className
                     + " was not found. Remove the line -tools from the plugin list of this distribution.");
-            System.exit(EXIT_INVALID);
+            System.exit(exitCode);
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.zookit.shell;
 
 import io.zookit.client.ClientOptions;
+import io.zookit.client.SecureSockets;
 import io.zookit.client.TlsOption;
 import io.zookit.client.TokenFile;
+import io.zookit.config.ToolTarget;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,13 +15,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,7 @@ public final class Main {
 
             Runs one command, or reads commands from standard input. "zkCli.sh help" lists the commands.
 
-              -server HOST:PORT[,HOST:PORT]...[/CHROOT]   the servers (default localhost:2181)
+              -server HOST:PORT[,HOST:PORT]...[/CHROOT]   the servers (default ZK_SERVER, or the local zoo.cfg); also --server
               -timeout MILLISECONDS                       the session timeout (default 30000)
               -r                                          accept a read-only server
               -client-configuration FILE                  a properties file with TLS and SASL settings
@@ -100,8 +102,10 @@ public final class Main {
 
     private static Map<String, String> properties() {
         Properties process = System.getProperties();
-        return process.stringPropertyNames().stream()
-                .collect(Collectors.toMap(name -> name, name -> process.getProperty(name, "")));
+        Map<String, String> properties = new HashMap<>();
+        process.stringPropertyNames().forEach(name -> properties.put(name, process.getProperty(name, "")));
+        properties.put(ToolTarget.VARIABLE, System.getenv().getOrDefault(ToolTarget.VARIABLE, ""));
+        return properties;
     }
 
     private static Settings settings(Map<String, String> environment, boolean terminal) {
@@ -145,6 +149,11 @@ public final class Main {
             return EXIT_DONE;
         }
         try (Shell shell = new Shell(options, settings, in, out, err)) {
+            if (Boolean.parseBoolean(options.properties().get("zookeeper.client.secure"))) {
+                SecureSockets.of(options.properties())
+                        .certificateWarning(Instant.now())
+                        .ifPresent(err::println);
+            }
             boolean pure = isPure(command);
             shell.printEvents(!pure);
             if (!pure) {
@@ -247,12 +256,19 @@ public final class Main {
     private static ClientOptions options(Deque<String> words, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
         Map<String, String> files = new HashMap<>();
+        String servers = properties.getOrDefault(ToolTarget.VARIABLE, "");
+        boolean named = !servers.isBlank();
         while (!words.isEmpty() && words.peek().startsWith("-") && !isHelp(words.peek())) {
             String option = words.pop();
             if (option.equals(Arguments.END_OF_OPTIONS)) {
                 break;
             }
             String[] nameAndValue = option.split("=", 2);
+            if (nameAndValue[0].equals("--server") || option.equals("-server")) {
+                servers = nameAndValue.length > 1 ? nameAndValue[1] : value(option, words);
+                named = true;
+                continue;
+            }
             if (nameAndValue[0].equals(TokenFile.OPTION)
                     || Stream.of(TlsOption.values())
                             .anyMatch(each -> each.option().equals(nameAndValue[0]))) {
@@ -260,7 +276,6 @@ public final class Main {
                 continue;
             }
             options = switch (option) {
-                case "-server" -> options.withServers(value(option, words));
                 case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(value(option, words))));
                 case "-r" -> options.withReadOnly(true);
                 case "-client-configuration" ->
@@ -273,8 +288,19 @@ public final class Main {
                                     + " is not a valid option. The options are -server, -timeout, -r, -client-configuration and -waitforconnection");
             };
         }
-        return options.withProperties(TlsOption.apply(
-                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option())));
+        Map<String, String> all = TlsOption.apply(
+                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option()));
+        return named ? options.withServers(servers).withProperties(all) : withLocalServer(options, all);
+    }
+
+    private static ClientOptions withLocalServer(ClientOptions options, Map<String, String> properties) {
+        try {
+            ToolTarget local = ToolTarget.ofScripts(properties);
+            return options.withServers(local.server().toString()).withProperties(local.properties());
+        } catch (IllegalArgumentException unreadable) {
+            // ZooKeeper's shell needs no configuration.
+            return options.withProperties(properties);
+        }
     }
 
     private static boolean isHelp(String word) {

@@ -3,13 +3,16 @@ package io.zookit.takeover;
 import io.zookit.backup.Connection;
 import io.zookit.client.TlsOption;
 import io.zookit.client.TokenFile;
+import io.zookit.config.ToolTarget;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.takeover.LiveEnvironment.Purpose;
+import io.zookit.wire.DurationText;
 import io.zookit.wire.Endpoint;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,8 +48,9 @@ public final class Main {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         Map<String, String> properties = new HashMap<>();
         System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
-        Optional.ofNullable(System.getenv(Connection.AUTH_VARIABLE))
-                .ifPresent(value -> properties.put(Connection.AUTH_VARIABLE, value));
+        for (String name : List.of(ToolTarget.VARIABLE, Connection.AUTH_VARIABLE)) {
+            Optional.ofNullable(System.getenv(name)).ifPresent(value -> properties.put(name, value));
+        }
         properties.putAll(TokenFile.apply(Map.of(), System.getenv(TokenFile.VARIABLE)));
         System.exit(execute(
                 words, TlsOption.apply(properties, option -> System.getenv(option.variable())), System.out, input));
@@ -67,14 +71,22 @@ public final class Main {
                     input);
         } catch (ParameterException | IllegalArgumentException notUnderstood) {
             output.println(notUnderstood.getMessage());
+            output.println("See zkTool.sh takeover --help.");
             return EXIT_INVALID;
         }
     }
 
-    private static int run(
-            ParseResult parsed, Map<String, String> properties, PrintStream output, BufferedReader input) {
+    private static int run(ParseResult parsed, Map<String, String> given, PrintStream output, BufferedReader input) {
+        String servers = parsed.matchedOptionValue(
+                "--server", parsed.matchedPositionalValue(0, given.getOrDefault(ToolTarget.VARIABLE, "")));
+        Map<String, String> properties = given;
+        if (servers.isBlank()) {
+            ToolTarget local = ToolTarget.ofScripts(given);
+            servers = local.allServers();
+            properties = local.properties();
+        }
         List<Endpoint> addresses = new ArrayList<>();
-        for (String member : parsed.matchedPositionalValue(0, "").split(",", -1)) {
+        for (String member : servers.split(",", -1)) {
             addresses.add(Endpoint.of(member.strip()));
         }
         Map<Purpose, String> commands = new HashMap<>();
@@ -95,6 +107,7 @@ public final class Main {
                 addresses.get(0).toString(),
                 parsed.matchedOptionValue("--auth", List.<String>of()),
                 TokenFile.apply(properties, parsed.matchedOptionValue(TokenFile.OPTION, "")));
+        connection.certificateWarning(Instant.now()).ifPresent(output::println);
         Environment environment = new LiveEnvironment(
                 connection, commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
         Takeover takeover = new Takeover(addresses, environment, timeoutMillis);
@@ -145,11 +158,16 @@ public final class Main {
                 .footer("Exit codes: 0 all members migrated, 1 migration incomplete, 2 invalid arguments.");
         command.addPositional(PositionalParamSpec.builder()
                 .index("0")
-                .arity("1")
-                .required(true)
+                .arity("0..1")
+                .hidden(true)
                 .type(String.class)
-                .paramLabel("HOST:PORT,...")
-                .description("The client address of every member, including observers.")
+                .build());
+        command.addOption(text(
+                        "--server",
+                        "The client address of every member, including observers. Default: " + ToolTarget.VARIABLE
+                                + ", or else the local zoo.cfg.")
+                .toBuilder()
+                .paramLabel("SERVERS")
                 .build());
         command.addOption(text(
                 CHECK_OPTION,
@@ -189,9 +207,10 @@ public final class Main {
         command.addOption(OptionSpec.builder("--patience")
                 .arity("1")
                 .type(int.class)
-                .paramLabel("SECONDS")
+                .converters(DurationText::seconds)
+                .paramLabel("DURATION")
                 .description(
-                        "The timeout for a member to stop, start or synchronize (default " + TIMEOUT_SECONDS + ").")
+                        "The timeout for a member to stop, start or synchronize (default " + TIMEOUT_SECONDS + "s).")
                 .build());
         command.addOption(OptionSpec.builder("-h", "--help")
                 .arity("0")

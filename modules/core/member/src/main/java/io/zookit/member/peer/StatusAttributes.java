@@ -9,6 +9,7 @@ import io.zookit.status.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,19 +25,23 @@ public final class StatusAttributes {
 
     private StatusAttributes() {}
 
-    /** Publishes the bound addresses of this server; {@code null} for a port that it does not have. */
+    /**
+     * Publishes the bound addresses of this server; {@code null} for a port that it does not have.
+     *
+     * @param secureHost the TLS port's host as configured, because a certificate has the name rather than its address
+     */
     public static void publish(
-            MemberAttributes attributes, @Nullable InetSocketAddress plain, @Nullable InetSocketAddress secure) {
+            MemberAttributes attributes,
+            @Nullable InetSocketAddress plain,
+            @Nullable InetSocketAddress secure,
+            Optional<String> secureHost) {
         if (plain != null) {
-            attributes.put(PLAIN, text(plain));
+            attributes.put(PLAIN, new Endpoint(plain.getHostString(), plain.getPort()).toString());
         }
         if (secure != null) {
-            attributes.put(SECURE, text(secure));
+            attributes.put(
+                    SECURE, new Endpoint(secureHost.orElse(secure.getHostString()), secure.getPort()).toString());
         }
-    }
-
-    private static String text(InetSocketAddress address) {
-        return new Endpoint(address.getHostString(), address.getPort()).toString();
     }
 
     /** Publishes that this server leads an epoch. */

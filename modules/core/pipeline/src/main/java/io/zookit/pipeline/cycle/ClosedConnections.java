@@ -105,12 +105,15 @@ public final class ClosedConnections {
 
     private void remove(ClientConnection closed) {
         conditions.remove(closed);
-        closed.releaseIdentitiesIfUnused(memory);
         Session<ClientConnection> session = closed.session();
+        if (session != null) {
+            // The observer needs the identities.
+            observer.detached(closed);
+        }
+        closed.releaseIdentitiesIfUnused(memory);
         if (session != null) {
             sessions.detach(closed, session);
             closed.protocol().detached();
-            observer.detached(closed);
         }
         if (closed.waitingCount() > 0) {
             completing.add(closed);

@@ -23,6 +23,7 @@ import io.zookit.tree.LinkedPath;
 import io.zookit.tree.NodeCapture;
 import io.zookit.tree.SnapshotWalk;
 import io.zookit.wire.LeafRecord;
+import io.zookit.wire.MemberQuery;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,9 +221,13 @@ public final class Snapshots implements AutoCloseable {
         purger.start(workers);
     }
 
-    /** See {@link Purger#purgeNow}. Thread-safe. */
-    public void purge(int retainedSnapshots) {
+    /** Keeps a number of snapshots, or {@link MemberQuery#CONFIGURED_RETENTION}. Returns false if that disables purging. Thread-safe. */
+    public boolean purge(int retainedSnapshots) {
+        if (retainedSnapshots == MemberQuery.CONFIGURED_RETENTION) {
+            return purger.purgeNow();
+        }
         purger.purgeNow(retainedSnapshots);
+        return true;
     }
 
     /** Continues the snapshot in progress, or starts one if it is due. Called at the end of each cycle. */

@@ -2,6 +2,7 @@ package io.zookit.cli.backup;
 
 import io.zookit.backup.Backup;
 import io.zookit.backup.BackupSummary;
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,19 +29,18 @@ public final class BackupCommand extends ToolCommand {
     @Mixin
     private ServerOptions server = new ServerOptions();
 
-    @Parameters(index = "0", paramLabel = "SERVERS", description = BackupText.SERVERS)
-    private String servers = "";
-
     @Parameters(
-            index = "1",
+            arity = "1..2",
+            hideParamSyntax = true,
             paramLabel = "FILE",
             description =
                     "The backup file, or - for standard output. An existing backup is replaced when the new one is complete.")
-    private Path file = Path.of("");
+    private List<String> arguments = new ArrayList<>();
 
     @Option(
             names = "--path",
             paramLabel = "PATH",
+            converter = Converters.Znode.class,
             defaultValue = "/",
             description = "Back up only this znode and its descendants.")
     private String path = "/";
@@ -47,6 +49,15 @@ public final class BackupCommand extends ToolCommand {
     public Integer call() throws IOException {
         ToolContext context = context();
         CommandLine line = commandLine();
+        // Scripts for earlier releases put the servers before the file.
+        String servers = arguments.size() > 1 ? arguments.get(0) : null;
+        String name = arguments.get(arguments.size() - 1);
+        if (servers == null
+                && name.matches("[^/]*:[0-9]+(/.*)?")
+                && server.option().isEmpty()) {
+            throw invalid("Missing FILE. Use: backup --server " + name + " FILE");
+        }
+        Path file = Path.of(name);
         TerminalProgress progress = new TerminalProgress(line.getErr(), context.properties(), "znodes read");
         Backup backup = new Backup(server.connection(servers, context.properties(), line), Clock.systemUTC(), progress);
         try (BackupFile target = BackupFile.toWrite(file, context)) {

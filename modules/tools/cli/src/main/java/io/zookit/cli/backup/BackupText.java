@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Output and help text shared by the backup commands. */
 public final class BackupText {
-    /** The help text of the connect string parameter. */
-    static final String SERVERS = "Running servers: HOST:PORT[,HOST:PORT...][/CHROOT]";
 
     private BackupText() {}
 

@@ -35,9 +35,17 @@ final class EnsemblePurge {
         this.quiet = quiet;
     }
 
-    /** Keeps a number of snapshots, and the log that they need. */
+    /** Keeps a number of snapshots and the log that they need, or {@link MemberQuery#CONFIGURED_RETENTION}. */
     int retain(List<Long> members, int snapshots) throws InterruptedException {
-        return forEach(members, member -> run(member, new MemberQuery(MemberQuery.Kind.PURGE, snapshots)));
+        return forEach(members, member -> {
+            Fields remaining = run(member, new MemberQuery(MemberQuery.Kind.PURGE, snapshots));
+            if (snapshots == MemberQuery.CONFIGURED_RETENTION && !remaining.flag("purged")) {
+                incomplete("Server " + member
+                        + " keeps all files, because autopurge.purgeInterval is 0 or it runs an earlier build."
+                        + " Specify -n or --reclaim, which delete history.");
+            }
+            return remaining;
+        });
     }
 
     /**

@@ -6,22 +6,24 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.LocalAddress;
 import io.zookit.cli.common.LocalServer;
 import io.zookit.cli.common.QuerySession;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
+import io.zookit.config.ToolTarget;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.storage.StoredData;
+import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.DateFormat;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ import picocli.CommandLine.Parameters;
         name = "purge",
         description =
                 "Delete all but the newest valid snapshots, and the transaction logs that only the deleted ones need."
-                        + " Works on all members with --server, or on local files.",
+                        + " Works on the local files in PLACE, or else on all members, which requires the superuser.",
         mixinStandardHelpOptions = true)
 public final class PurgeCommand extends ToolCommand {
     private static final int RETAINED_MIN = 3;
@@ -58,7 +60,8 @@ public final class PurgeCommand extends ToolCommand {
             names = "-n",
             paramLabel = "COUNT",
             defaultValue = "3",
-            description = "The number of snapshots to keep, at least 3.")
+            description =
+                    "The number of snapshots to keep, at least 3. Default: 3 with PLACE, and otherwise the snapshots and the history that the servers' own purging keeps.")
     private int count = RETAINED_MIN;
 
     @Option(names = "--quiet", description = "Print only which files were removed.")
@@ -69,16 +72,6 @@ public final class PurgeCommand extends ToolCommand {
             description = "Free all possible space: have the running server take a snapshot, and delete everything"
                     + " before it, including the history. Cannot be combined with -n.")
     private boolean reclaim;
-
-    @Option(
-            names = "--server",
-            paramLabel = "HOST:PORT",
-            description = {
-                "Without PLACE: a member of the ensemble to purge, which requires the superuser.",
-                "With PLACE: where --reclaim connects if only a write begins a new log file (default: the"
-                        + " client port in the zoo.cfg)."
-            })
-    private @Nullable String server;
 
     @Option(names = "--member", paramLabel = "ID", description = "Without PLACE: purge only this member.")
     private @Nullable Long member;
@@ -102,10 +95,8 @@ public final class PurgeCommand extends ToolCommand {
     }
 
     private int purgeEnsemble() throws InterruptedException {
-        if (server == null) {
-            throw invalid("Specify PLACE or --server");
-        }
-        Connection connection = credentials.connection(server, context().properties(), commandLine());
+
+        Connection connection = credentials.connection(null, context().properties(), commandLine());
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
             EnsemblePurge purge =
@@ -119,7 +110,11 @@ public final class PurgeCommand extends ToolCommand {
             }
             return reclaim
                     ? purge.reclaim(members, () -> LogRollover.complete(connection))
-                    : purge.retain(members, count);
+                    : purge.retain(
+                            members,
+                            commandLine().getParseResult().hasMatchedOption("-n")
+                                    ? count
+                                    : MemberQuery.CONFIGURED_RETENTION);
         }
     }
 
@@ -206,9 +201,7 @@ public final class PurgeCommand extends ToolCommand {
 
     /** Makes the server begin a new log file, or returns why that is not possible. */
     private Optional<String> rollLog(DataLocation data, ToolContext context) {
-        return connection(data, context)
-                .map(LogRollover::complete)
-                .orElse(Optional.of("No plaintext client port is known."));
+        return connection(data, context).map(LogRollover::complete).orElse(Optional.of("No client port is known."));
     }
 
     private Optional<String> snapshotAndPurge(DataLocation data, Storage storage) {
@@ -218,13 +211,16 @@ public final class PurgeCommand extends ToolCommand {
     }
 
     private Optional<Connection> connection(DataLocation data, ToolContext context) {
-        Optional<String> plaintext = LocalAddress.plaintext(data.config());
-        return Optional.ofNullable(server)
-                .or(() -> plaintext)
-                .or(() -> LocalAddress.secure(data.config(), credentials.properties(context.properties())))
-                .map(address -> credentials.connection(address, context.properties(), commandLine()))
-                // The user's TLS settings do not apply to the plaintext port.
-                .map(given -> server != null || plaintext.isEmpty() ? given : given.plaintext());
+        if (credentials.option().isPresent()) {
+            return Optional.of(credentials.connection(null, context.properties(), commandLine()));
+        }
+        Map<String, String> properties = new HashMap<>(credentials.properties(context.properties()));
+        // A plaintext port takes precedence, and the user's TLS and SASL settings do not apply to it.
+        properties.remove("zookeeper.client.secure");
+        return ToolTarget.of(data.config(), properties).map(target -> {
+            Connection connection = credentials.connect(target.server().toString(), target.properties(), commandLine());
+            return target.isSecure() ? connection : connection.plaintext();
+        });
     }
 
     private int retained() {

@@ -3,6 +3,7 @@ package io.zookit.cli.backup;
 import io.zookit.backup.Restore;
 import io.zookit.backup.RestoreOptions;
 import io.zookit.backup.RestoreSummary;
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
@@ -31,16 +32,21 @@ public final class RestoreCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for standard input.")
     private Path file = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "SERVERS", description = BackupText.SERVERS)
-    private String servers = "";
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    private @Nullable String servers;
 
     @Option(
             names = "--path",
             paramLabel = "PATH",
+            converter = Converters.Znode.class,
             description = "Restore the top of the backup to this path instead of its original one.")
     private @Nullable String path;
 
-    @Option(names = "--only", paramLabel = "PATH", description = "Restore only this subtree of the backup.")
+    @Option(
+            names = "--only",
+            paramLabel = "PATH",
+            converter = Converters.Znode.class,
+            description = "Restore only this subtree of the backup.")
     private @Nullable String only;
 
     @Option(names = "--no-acl", description = "Omit ACLs: new znodes are open to everyone.")

@@ -58,32 +58,42 @@ public final class DataCheck implements AutoCloseable {
         }
     }
 
-    /** Returns what the startup would report about the stored data, if that can be checked without opening the storage. */
-    public static List<Problem> problems(DataLocation place, ToolContext context) {
+    /** What the startup would report about the stored data, and whether the server would then wait for a repair. */
+    public record Result(List<Problem> problems, boolean needsRepair) {}
+
+    /**
+     * Checks the files that a startup needs.
+     *
+     * @param mayLock whether to check a storage without a read-only view too
+     */
+    public static Result run(DataLocation place, boolean mayLock, ToolContext context) {
         Optional<String> interrupted = place.interruptedRepair();
         if (interrupted.isPresent()) {
-            return List.of(Problem.warning(interrupted.get()));
+            return new Result(List.of(Problem.warning(interrupted.get())), true);
         }
-        if (!place.hasFolder() || place.load(context).readOnlyView().isEmpty()) {
-            return List.of();
+        if (!place.hasFolder()
+                || (!mayLock && place.load(context).readOnlyView().isEmpty())) {
+            return new Result(List.of(), false);
         }
-        List<Problem> problems = readProblems(place, context);
-        for (int read = 1; read < READS && !problems.isEmpty(); read++) {
-            problems = readProblems(place, context);
+        Result result = read(place, context);
+        for (int read = 1; read < READS && !result.problems().isEmpty(); read++) {
+            result = read(place, context);
         }
-        return problems;
+        return result;
     }
 
-    private static List<Problem> readProblems(DataLocation place, ToolContext context) {
+    private static Result read(DataLocation place, ToolContext context) {
         try (DataCheck data = new DataCheck(place, context)) {
             data.readState();
-            return data.found.stream()
-                    .map(damage -> data.stopsStartup(damage)
-                            ? Problem.error(data.advice(damage))
-                            : Problem.warning(data.advice(damage)))
-                    .toList();
+            return new Result(
+                    data.found.stream()
+                            .map(damage -> data.stopsStartup(damage)
+                                    ? Problem.error(data.advice(damage))
+                                    : Problem.warning(data.advice(damage)))
+                            .toList(),
+                    data.hasLostState());
         } catch (StorageException unreadable) {
-            return List.of(Problem.error(String.valueOf(unreadable.getMessage())));
+            return new Result(List.of(Problem.error(String.valueOf(unreadable.getMessage()))), false);
         }
     }
 

@@ -36,10 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects a command to a running ensemble: collects its status, and opens administrative sessions. Not thread-safe. */
 public final class EnsembleAccess {
-    public static final String DEFAULT_SERVERS = "localhost:2181";
-    public static final String SERVERS_HELP =
-            "The client address of one or more members, as HOST:PORT,HOST:PORT. The other members are discovered. Default: "
-                    + DEFAULT_SERVERS + ".";
     static final String SUPERUSER_ADVICE = "Authenticate as the superuser with --auth digest:super:PASSWORD or "
             + ServerOptions.ENVIRONMENT + ". If zoo.cfg defines no superuser, see \"Credentials\" in docs/runbook.md.";
 

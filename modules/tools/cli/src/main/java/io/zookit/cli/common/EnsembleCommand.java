@@ -4,6 +4,7 @@ import io.zookit.status.EnsembleStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 /** The base class of the commands that query or change a running ensemble. */
@@ -14,7 +15,7 @@ public abstract class EnsembleCommand extends ToolCommand {
     @Mixin
     private ServerOptions options = new ServerOptions();
 
-    protected final EnsembleAccess access(String servers, int probeMillis, Duration lookupLifetime) {
+    protected final EnsembleAccess access(@Nullable String servers, int probeMillis, Duration lookupLifetime) {
         try {
             return new EnsembleAccess(
                     options.connection(servers, context().properties(), commandLine()), probeMillis, lookupLifetime);
@@ -23,13 +24,17 @@ public abstract class EnsembleCommand extends ToolCommand {
         }
     }
 
-    /** Returns the {@link EnsembleAccess} for a command whose arguments are {@code [SERVERS] OPERAND}. */
+    /** Returns the {@link EnsembleAccess} for a command with one operand. Scripts for earlier releases put the servers before it. */
     protected final EnsembleAccess access(List<String> arguments) {
-        return access(arguments.size() > 1 ? arguments.get(0) : EnsembleAccess.DEFAULT_SERVERS);
+        return access(arguments.size() > 1 ? arguments.get(0) : null);
     }
 
-    protected final EnsembleAccess access(String servers) {
+    protected final EnsembleAccess access(@Nullable String servers) {
         return access(servers, PROBE_MILLIS, Duration.ZERO);
+    }
+
+    protected final ServerOptions serverOptions() {
+        return options;
     }
 
     /** Returns the client properties, including those of the TLS options. */

@@ -1,17 +1,34 @@
 package io.zookit.cli.common;
 
 import io.zookit.backup.Connection;
+import io.zookit.client.ClientOptions;
 import io.zookit.client.TokenFile;
+import io.zookit.config.ToolTarget;
+import io.zookit.status.ProbeException;
+import io.zookit.status.SocketNetwork;
+import io.zookit.wire.Endpoint;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The authentication and TLS options of commands that connect to a running server. */
+/** The options with which a command finds a running ensemble and authenticates. */
 public final class ServerOptions extends TlsOptions {
     public static final String ENVIRONMENT = Connection.AUTH_VARIABLE;
+
+    @Option(
+            names = "--server",
+            paramLabel = "SERVERS",
+            description = "One or more members, as HOST:PORT[,HOST:PORT...]. Default: " + ToolTarget.VARIABLE
+                    + ", or else the local zoo.cfg.")
+    private @Nullable String servers;
+
+    private boolean warned;
 
     @Option(
             names = "--auth",
@@ -23,12 +40,72 @@ public final class ServerOptions extends TlsOptions {
     @Option(names = TokenFile.OPTION, paramLabel = "FILE", description = TokenFile.DESCRIPTION)
     private String tokenFile = "";
 
-    /** Returns the connection settings for a connect string. */
-    public Connection connection(String servers, Map<String, String> properties, CommandLine line) {
+    /** Returns the value of {@code --server}. */
+    public Optional<String> option() {
+        return Optional.ofNullable(servers);
+    }
+
+    /** Returns the servers that {@code --server} or the environment names. */
+    public Optional<String> named(Map<String, String> properties) {
+        return option().or(() ->
+                Optional.ofNullable(properties.get(ToolTarget.VARIABLE)).filter(text -> !text.isBlank()));
+    }
+
+    /**
+     * Returns the connection to the named servers, or else to the server of the local configuration.
+     *
+     * @param operand the servers as a positional argument, which earlier releases required
+     */
+    public Connection connection(@Nullable String operand, Map<String, String> properties, CommandLine line) {
+        if (operand != null && servers != null) {
+            throw new ParameterException(
+                    line, "Unexpected argument '" + operand + "': --server already names the ensemble");
+        }
+        Optional<String> named = Optional.ofNullable(operand).or(() -> named(properties));
         try {
-            return Connection.of(servers, credentials, TokenFile.apply(properties(properties), tokenFile));
+            return named.isPresent()
+                    ? connect(named.get(), properties(properties), line)
+                    : connect(ToolTarget.ofScripts(properties(properties)), line);
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(line, String.valueOf(wrong.getMessage()));
         }
+    }
+
+    /** Returns the connection to a local server or, if it is down, to the members that its configuration lists. */
+    public Connection connect(ToolTarget target, CommandLine line) {
+        boolean useMembers = target.members().size() > 1 && !accepts(target.server());
+        return connect(useMembers ? target.allServers() : target.server().toString(), target.properties(), line);
+    }
+
+    private static boolean accepts(Endpoint server) {
+        try {
+            new SocketNetwork(null, EnsembleCommand.PROBE_MILLIS).connect(server);
+            return true;
+        } catch (ProbeException down) {
+            return false;
+        }
+    }
+
+    /** Returns the connection to some servers, with the user's credentials. */
+    public Connection connect(String connectString, Map<String, String> properties, CommandLine line) {
+        try {
+            Connection connection = Connection.of(connectString, credentials, TokenFile.apply(properties, tokenFile));
+            if (!warned) {
+                warned = true;
+                connection.certificateWarning(Instant.now()).ifPresent(line.getErr()::println);
+                line.getErr().flush();
+            }
+            return connection;
+        } catch (IllegalArgumentException wrong) {
+            throw new ParameterException(line, String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    /** Returns whether the user has given credentials or a certificate. */
+    public boolean hasCredentials(Map<String, String> properties) {
+        return !credentials.isEmpty()
+                || !properties.getOrDefault(ENVIRONMENT, "").isEmpty()
+                || TokenFile.apply(properties, tokenFile).containsKey(ClientOptions.TOKEN_FILE)
+                || Connection.isSecure(properties(properties));
     }
 }

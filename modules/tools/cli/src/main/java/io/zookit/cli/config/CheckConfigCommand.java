@@ -1,6 +1,5 @@
 package io.zookit.cli.config;
 
-import io.zookit.cli.common.DataCheck;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolCommand;
@@ -9,21 +8,14 @@ import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
+import io.zookit.config.ToolTarget;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
-import io.zookit.server.StartupCheck;
-import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.StorageComparison;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,6 +61,11 @@ public final class CheckConfigCommand extends ToolCommand {
     private boolean effective;
 
     @Option(
+            names = {"-v", "--verbose"},
+            description = "Also print the memory budget, and the differences from ZooKeeper if its data is absent.")
+    private boolean verbose;
+
+    @Option(
             names = "--upgrade-from",
             paramLabel = "OLD",
             converter = BuildNumber.class,
@@ -81,32 +78,32 @@ public final class CheckConfigCommand extends ToolCommand {
         PrintWriter out = out();
         ToolContext context = context();
         if (file.isEmpty()) {
-            file = context.properties().getOrDefault("zookit.config", "zoo.cfg");
-        }
-        if (oldBuild == null && !configOnly) {
-            // The data does not record which build wrote it. Scripts parse the standard output.
-            PrintWriter err = err();
-            err.println("If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
-            err.flush();
+            file = context.properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg");
         }
         Config config = Config.read(List.of(file), context.properties());
-        StartupCheck check = configOnly
-                ? StartupCheck.ofConfiguration(config, context.pluginSource())
-                : StartupCheck.onThisMachine(config, context.pluginSource());
-        List<Problem> problems = new ArrayList<>(check.problems());
-        if (oldBuild == null && Problem.errorsOf(problems).isEmpty()) {
-            problems.addAll(MigrationNotes.unlessMigrated(config));
+        if (oldBuild == null && !configOnly && Files.exists(config.dataDir())) {
+            // The data does not record which build wrote it. Scripts parse the standard output.
+            err().println(
+                            "If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
+            err().flush();
         }
-        if (!configOnly && Problem.errorsOf(problems).isEmpty()) {
-            // Scripts parse the standard output.
-            MemoryReport.print(config, err());
+        DataLocation place = new DataLocation(file, config);
+        ServerCheck check = configOnly
+                ? ServerCheck.ofConfiguration(config, context)
+                : ServerCheck.onThisMachine(place, false, context);
+        List<Problem> problems = new ArrayList<>(check.problems());
+        boolean valid = Problem.errorsOf(problems).isEmpty();
+        if (oldBuild == null && valid) {
+            problems.addAll(MigrationNotes.unlessMigrated(config, verbose || configOnly));
+        }
+        if (!configOnly && valid) {
+            if (verbose || effective) {
+                // Scripts parse the standard output.
+                MemoryReport.print(config, err());
+            }
             ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
-            problems.addAll(ListenAddressCheck.run(config));
-            compareStorages(new DataLocation(file, config), context, problems);
-            problems.addAll(DataCheck.problems(new DataLocation(file, config), context));
             if (!skipDataSize) {
-                DataLimitCheck.run(new DataLocation(file, config), ServerHeap.of(config), context)
-                        .ifPresent(problems::add);
+                DataLimitCheck.run(place, ServerHeap.of(config), context).ifPresent(problems::add);
             }
         }
         // Print the settings only if the file could be read, which is when the entry config.file is present.
@@ -118,12 +115,6 @@ public final class CheckConfigCommand extends ToolCommand {
             UpgradeSteps.load().print(oldBuild, config, out);
         }
         return report(problems, check.joinProblems(), out);
-    }
-
-    /** Returns the problems of the file and its plugins. */
-    public static List<Problem> problems(String file, ToolContext context) {
-        return StartupCheck.ofConfiguration(Config.read(List.of(file), context.properties()), context.pluginSource())
-                .problems();
     }
 
     static String masked(ConfigEntry entry) {
@@ -138,68 +129,6 @@ public final class CheckConfigCommand extends ToolCommand {
             return "-D" + property.name();
         }
         return entry.origin() instanceof Origin.Default ? "default" : "command line";
-    }
-
-    /**
-     * Reports an error if another storage plugin holds newer data than the configured one, because the server would
-     * refuse to start. The stored data is opened only if another storage plugin has data too.
-     */
-    private static void compareStorages(DataLocation place, ToolContext context, List<Problem> problems) {
-        try {
-            if (!place.directories().stream().allMatch(Files::isDirectory)
-                    || place.interruptedRepair().isPresent()
-                    || comparison(place, context).others().isEmpty()) {
-                return;
-            }
-            if (isClientPortInUse(place.config())) {
-                problems.add(
-                        Problem.warning("several storages have data below dataDir. They were not compared, because the"
-                                + " client port is in use and a running server's files must not be opened."));
-                return;
-            }
-            if (!place.holdsData(context)) {
-                problems.add(Problem.error("the storage " + place.storage() + " is empty, but "
-                        + String.join(
-                                " and ", comparison(place, context).others().keySet())
-                        + " has data below dataDir. Choose that storage with plugin.storage, or convert the data"
-                        + " (bin/zkTool.sh convert)."));
-                return;
-            }
-            try (DataLocation.Opened opened = place.read(context)) {
-                newerData(place, opened.storage(), context).forEach(finding -> problems.add(Problem.error(finding)));
-            }
-        } catch (IOException | StorageException e) {
-            problems.add(Problem.warning("the storages below dataDir were not compared: " + e.getMessage()));
-        }
-    }
-
-    /**
-     * Returns whether the client port is in use. Apache ZooKeeper does not lock its files, so the port is the only sign
-     * that it is running.
-     */
-    private static boolean isClientPortInUse(Config config) {
-        boolean plain = config.clientPort().isPresent();
-        int port = (plain ? config.clientPort() : config.secureClientPort()).orElse(0);
-        Optional<String> host = plain ? config.clientPortAddress() : config.secureClientPortAddress();
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(host.map(name -> new InetSocketAddress(name, port)).orElse(new InetSocketAddress(port)));
-            return false;
-        } catch (IOException inUse) {
-            return true;
-        }
-    }
-
-    /** Returns the errors that startup would report for other storage plugins of this server that hold newer data. */
-    public static List<String> newerData(DataLocation place, Storage chosen, ToolContext context) {
-        try {
-            return comparison(place, context).newerThan(chosen);
-        } catch (IOException unreadable) {
-            return List.of("data: " + unreadable);
-        }
-    }
-
-    private static StorageComparison comparison(DataLocation place, ToolContext context) {
-        return new StorageComparison(place.config(), other -> new DataLocation(place.text(), other).load(context));
     }
 
     private static int report(List<Problem> problems, List<String> joinProblems, PrintWriter out) {

@@ -29,9 +29,23 @@ final class MigrationNotes {
         return found.notes;
     }
 
-    /** Returns the notes unless the server has moved to the default storage, and so has been migrated. */
-    static List<Problem> unlessMigrated(Config config) {
-        return Files.exists(config.dataDir().resolve("mapdb-1")) ? List.of() : of(config);
+    /**
+     * Returns the notes unless the server has moved to the default storage, and so has been migrated.
+     *
+     * @param always whether to list them without ZooKeeper's data too, instead of counting them
+     */
+    static List<Problem> unlessMigrated(Config config, boolean always) {
+        if (Files.exists(config.dataDir().resolve("mapdb-1"))) {
+            return List.of();
+        }
+        List<Problem> notes = of(config);
+        String[] apacheFiles = config.dataDir().resolve("version-2").toFile().list();
+        boolean migrates = apacheFiles != null && apacheFiles.length > 0;
+        return always || migrates || notes.isEmpty()
+                ? notes
+                : List.of(new Problem(
+                        Problem.Severity.NOTE,
+                        notes.size() + " differences from ZooKeeper apply to this file. --verbose lists them."));
     }
 
     private void administration() {

@@ -1,5 +1,6 @@
 package io.zookit.cli.data;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.HexConverter;
 import io.zookit.cli.common.StoredState;
@@ -53,13 +54,14 @@ public final class DumpCommand extends DataCommand {
     @Option(
             names = "--path",
             paramLabel = "PATH",
+            converter = Converters.Znode.class,
             description = "Print only entries for this znode and its descendants.")
     private @Nullable String path;
 
     @Option(
             names = "--session",
             paramLabel = "ID",
-            converter = HexConverter.class,
+            converter = Converters.Session.class,
             description = "Print only the transactions and ephemeral znodes of this session.")
     private @Nullable Long session;
 

@@ -4,8 +4,11 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
+import io.zookit.config.Config;
+import io.zookit.config.ToolTarget;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.server.repair.DirectorySite;
@@ -14,9 +17,11 @@ import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus.Field;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -32,11 +37,8 @@ public final class ResyncCommand extends EnsembleCommand {
     @Parameters(index = "0", paramLabel = "CONFIG", description = "The zoo.cfg of the stopped member.")
     private String file = "";
 
-    @Parameters(
-            index = "1",
-            paramLabel = "SERVERS",
-            description = "The client addresses of the members, as HOST:PORT,HOST:PORT.")
-    private String servers = "";
+    @Parameters(index = "1", arity = "0..1", hidden = true)
+    private @Nullable String servers;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -49,12 +51,13 @@ public final class ResyncCommand extends EnsembleCommand {
         if (!options.isMember()) {
             throw refusal(file + " is not the configuration of an ensemble member. Nothing was changed.");
         }
+        EnsembleAccess ensemble = ensemble(data.config());
         DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(context()));
         CreatedFiles created = CreatedFiles.since(data.directories());
         try (DataRepair repair = new DataRepair(data.load(context()), site, options)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
-            requireGoodCopy();
+            requireGoodCopy(ensemble);
             site.obstacle().ifPresent(obstacle -> {
                 throw refusal("Cannot set the data aside: " + obstacle
                         + ". Nothing was changed; see \"Corruption\" in the runbook.");
@@ -67,9 +70,19 @@ public final class ResyncCommand extends EnsembleCommand {
         return ExitCodes.NORMAL;
     }
 
-    private void requireGoodCopy() throws InterruptedException {
+    /** The default is the ensemble of the member's own file. */
+    private EnsembleAccess ensemble(Config config) {
+        if (servers != null || serverOptions().named(context().properties()).isPresent()) {
+            return access(servers);
+        }
+        ToolTarget target = ToolTarget.of(config, clientProperties())
+                .orElseThrow(() -> invalid("Specify the ensemble with --server"));
+        return new EnsembleAccess(serverOptions().connect(target, commandLine()), PROBE_MILLIS, Duration.ZERO);
+    }
+
+    private void requireGoodCopy(EnsembleAccess ensemble) throws InterruptedException {
         // Digests are compared only at a write, so those from before the last election prove nothing.
-        EnsembleStatus status = access(servers).statusAfterWrites();
+        EnsembleStatus status = ensemble.statusAfterWrites();
         requireLeader(status);
         Set<Long> agreeing = new HashSet<>(status.serving());
         status.members().stream()

@@ -2,6 +2,7 @@ package io.zookit.cli.ensemble;
 
 import static io.zookit.cli.common.EnsembleAccess.refusal;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
@@ -29,11 +30,7 @@ import picocli.CommandLine.Parameters;
         },
         mixinStandardHelpOptions = true)
 public final class DrainCommand extends EnsembleCommand {
-    @Parameters(
-            arity = "1..2",
-            paramLabel = "[SERVERS] ID",
-            hideParamSyntax = true,
-            description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The member to drain."})
+    @Parameters(arity = "1..2", paramLabel = "ID", hideParamSyntax = true, description = "The member to drain.")
     private List<String> arguments = new ArrayList<>();
 
     @Option(names = "--undo", description = "Accept clients again.")
@@ -44,7 +41,11 @@ public final class DrainCommand extends EnsembleCommand {
             description = "Drain even if the ensemble would have no quorum without the drained members.")
     private boolean force;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: 60.")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "How long to wait. Default: 60s.")
     private int timeoutSeconds = 60;
 
     @Override

@@ -1,6 +1,6 @@
 package io.zookit.cli.ensemble;
 
-import io.zookit.cli.common.EnsembleAccess;
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.status.EnsembleConfig;
@@ -36,8 +36,9 @@ public final class MemberCommand {
 
         @Option(
                 names = "--timeout",
-                paramLabel = "SECONDS",
-                description = "How long to wait at each step. Default: 300.")
+                paramLabel = "DURATION",
+                converter = Converters.Seconds.class,
+                description = "How long to wait at each step. Default: 300s.")
         private int timeoutSeconds = 300;
 
         final MembershipEditor editor(List<String> arguments) {
@@ -82,11 +83,7 @@ public final class MemberCommand {
     static final class Add extends VoterChange {
         private static final String FORM = "server.ID=HOST:QUORUM_PORT:ELECTION_PORT[:observer];CLIENT_PORT";
 
-        @Parameters(
-                arity = "1..2",
-                paramLabel = "[SERVERS] LINE",
-                hideParamSyntax = true,
-                description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "LINE: '" + FORM + "'"})
+        @Parameters(arity = "1..2", paramLabel = "LINE", hideParamSyntax = true, description = "'" + FORM + "'")
         private List<String> arguments = new ArrayList<>();
 
         @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
@@ -118,11 +115,7 @@ public final class MemberCommand {
 
     @Command(name = "remove", description = "Remove a member.", mixinStandardHelpOptions = true)
     static final class Remove extends Change {
-        @Parameters(
-                arity = "1..2",
-                paramLabel = "[SERVERS] ID",
-                hideParamSyntax = true,
-                description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The member to remove."})
+        @Parameters(arity = "1..2", paramLabel = "ID", hideParamSyntax = true, description = "The member to remove.")
         private List<String> arguments = new ArrayList<>();
 
         @Override
@@ -137,11 +130,7 @@ public final class MemberCommand {
             description = "Make an observer a voter once it has caught up.",
             mixinStandardHelpOptions = true)
     static final class Promote extends VoterChange {
-        @Parameters(
-                arity = "1..2",
-                paramLabel = "[SERVERS] ID",
-                hideParamSyntax = true,
-                description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The observer to promote."})
+        @Parameters(arity = "1..2", paramLabel = "ID", hideParamSyntax = true, description = "The observer to promote.")
         private List<String> arguments = new ArrayList<>();
 
         @Override

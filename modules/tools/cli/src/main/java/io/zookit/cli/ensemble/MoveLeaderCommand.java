@@ -1,5 +1,6 @@
 package io.zookit.cli.ensemble;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
@@ -23,15 +24,16 @@ import picocli.CommandLine.Parameters;
 public final class MoveLeaderCommand extends EnsembleCommand {
     @Parameters(
             arity = "0..2",
-            paramLabel = "[SERVERS] [ID]",
+            paramLabel = "[ID]",
             hideParamSyntax = true,
-            description = {
-                "SERVERS: " + EnsembleAccess.SERVERS_HELP,
-                "ID: The new leader. Default: the follower with the least lag."
-            })
+            description = "The new leader. Default: the follower with the least lag.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait. Default: 60.")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "How long to wait. Default: 60s.")
     private int timeoutSeconds = 60;
 
     @Override

@@ -1,10 +1,12 @@
 package io.zookit.cli.ensemble;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.cli.ensemble.ReloadOutcome.State;
+import io.zookit.config.ToolTarget;
 import io.zookit.server.LocalReload;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "reload",
         description = {
             "Apply changed limits, rate limits and superusers from zoo.cfg without a restart.",
-            "Each server reads its own file. Without SERVERS and ID, reloads the server that the current user runs on this"
+            "Each server reads its own file. Without --server, ZK_SERVER and ID, reloads the server that the current user runs on this"
                     + " machine, and needs no credentials. With them: " + EnsembleCommand.PERMISSION_HELP
         },
         footer = "Exit codes: 0 all changes are in effect, 1 a server was not reloaded or a change needs a restart,"
@@ -34,10 +36,9 @@ import picocli.CommandLine.Parameters;
 public final class ReloadCommand extends EnsembleCommand {
     @Parameters(
             arity = "0..2",
-            paramLabel = "[SERVERS] [ID]",
+            paramLabel = "[ID]",
             hideParamSyntax = true,
-            description = {"SERVERS: " + EnsembleAccess.SERVERS_HELP, "ID: The member to reload. Default: all members."
-            })
+            description = "The member to reload. Default: all members.")
     private List<String> arguments = new ArrayList<>();
 
     @Option(
@@ -49,24 +50,31 @@ public final class ReloadCommand extends EnsembleCommand {
     @Option(names = "--dry-run", description = "Validate and list the changes, but do not apply them.")
     private boolean dryRun;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait for each server. Default: 60.")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "How long to wait for each server. Default: 60s.")
     private int timeoutSeconds = 60;
 
     @Override
     public Integer call() throws InterruptedException {
         Duration timeout = timeout(timeoutSeconds);
-        if (arguments.isEmpty()) {
+        boolean named = config == null
+                ? serverOptions().named(context().properties()).isPresent()
+                : serverOptions().option().isPresent();
+        if (arguments.isEmpty() && !named) {
             return ReloadOutcome.print(List.of(reloadLocally(timeout)), dryRun, out());
         }
         if (config != null) {
-            throw invalid("--config selects a local server, and cannot be combined with SERVERS or ID");
+            throw invalid("--config selects a local server, and cannot be combined with --server or ID");
         }
-        if (arguments.get(0).contains("/")) {
+        if (!arguments.isEmpty() && arguments.get(0).contains("/")) {
             throw invalid("To reload the local server with the file " + arguments.get(0) + ", use --config");
         }
-        boolean one = arguments.size() == 2 || isServerId(arguments.get(0));
+        boolean one = arguments.size() == 2 || (arguments.size() == 1 && isServerId(arguments.get(0)));
         long id = one ? serverId(arguments) : 0;
-        EnsembleAccess ensemble = one ? access(arguments) : access(arguments.get(0));
+        EnsembleAccess ensemble = one || arguments.isEmpty() ? access(arguments) : access(arguments.get(0));
         EnsembleStatus status = ensemble.status();
         if (!status.standalone() && status.config() == null) {
             throw new ToolException(describe(status) + " Nothing was changed.", ExitCodes.INVALID);
@@ -78,7 +86,9 @@ public final class ReloadCommand extends EnsembleCommand {
     }
 
     private ReloadOutcome reloadLocally(Duration timeout) {
-        Path file = config == null ? Path.of(context().properties().getOrDefault("zookit.config", "zoo.cfg")) : config;
+        Path file = config == null
+                ? Path.of(context().properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg"))
+                : config;
         if (Files.isDirectory(file)) {
             throw invalid(file + " is a directory. Specify the configuration file, such as " + file.resolve("zoo.cfg"));
         }
@@ -90,7 +100,7 @@ public final class ReloadCommand extends EnsembleCommand {
                     name,
                     State.SKIPPED,
                     "Cannot reach the server: " + notSent.getMessage()
-                            + ". Run this command as the server's user, or specify SERVERS.");
+                            + ". Run this command as the server's user, or specify --server.");
         } catch (IOException lost) {
             return ReloadOutcome.without(name, State.UNKNOWN, "No report: " + lost.getMessage() + ".");
         }

@@ -36,7 +36,9 @@ public final class SnapshotFileCommand extends ToolCommand {
     @Option(names = "-d", description = "Print the data of each znode too, in Base64.")
     private boolean withData;
 
-    @Option(names = "-json", description = "Print names and sizes as JSON, which ncdu -f reads.")
+    @Option(
+            names = {"--json", "-json"},
+            description = "Print names and sizes as JSON, which ncdu -f reads.")
     private boolean json;
 
     @Parameters(paramLabel = "FILE", description = "The file, such as version-2/snapshot.100000001.")

@@ -3,6 +3,7 @@ package io.zookit.cli.history;
 import io.zookit.backup.BackupExport;
 import io.zookit.backup.BackupSummary;
 import io.zookit.cli.backup.BackupText;
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.history.Moment;
@@ -25,7 +26,11 @@ import picocli.CommandLine.Parameters;
         footer = "MOMENT is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class ExportCommand extends HistoryQueryCommand {
-    @Parameters(index = "0", paramLabel = "PATH", description = "The root of the subtree.")
+    @Parameters(
+            index = "0",
+            paramLabel = "PATH",
+            converter = Converters.Znode.class,
+            description = "The root of the subtree.")
     private String path = "";
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The backup to write. It must not exist.")

@@ -1,7 +1,7 @@
 package io.zookit.cli.history;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.HexConverter;
 import io.zookit.cli.common.Timestamps;
 import io.zookit.cli.common.ToolException;
 import io.zookit.history.DataDiff;
@@ -32,7 +32,11 @@ public final class HistoryCommand extends HistoryQueryCommand {
     private static final int DIFF_LINES = 40;
     private static final String INDENT = "    ";
 
-    @Parameters(arity = "0..1", paramLabel = "PATH", description = "The znode. It need not exist any more.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PATH",
+            converter = Converters.Znode.class,
+            description = "The znode. It need not exist any more.")
     private @Nullable String path;
 
     @Option(names = "--range", description = "Print only how far back the history reaches.")
@@ -50,7 +54,7 @@ public final class HistoryCommand extends HistoryQueryCommand {
     @Option(
             names = "--session",
             paramLabel = "ID",
-            converter = HexConverter.class,
+            converter = Converters.Session.class,
             description = "Print only the changes of this session.")
     private @Nullable Long session;
 
@@ -74,7 +78,7 @@ public final class HistoryCommand extends HistoryQueryCommand {
         if (top == null) {
             throw new ToolException("Specify a PATH, or use --range.", ExitCodes.INVALID);
         }
-        Moment first = moment(since);
+        Moment first = pastMoment(since);
         Moment last = moment(until);
         Printer printer = new Printer(out);
         HistoryRange range = query(history -> {

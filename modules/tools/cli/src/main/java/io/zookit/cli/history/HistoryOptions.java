@@ -3,13 +3,13 @@ package io.zookit.cli.history;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.FileOwner;
-import io.zookit.cli.common.LocalAddress;
 import io.zookit.cli.common.LocalServer;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.StorageCopy;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
+import io.zookit.config.ToolTarget;
 import io.zookit.history.History;
 import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryText;
@@ -35,8 +35,6 @@ import picocli.CommandLine.Option;
 
 /** The command-line options that locate the data and index files for commands that query past transactions. */
 final class HistoryOptions {
-    /** The system property in which the scripts pass the server's configuration file. */
-    private static final String CONFIG_PROPERTY = "zookit.config";
 
     /** The storage plugin that provides the format of the indexes, also for the files of other storages. */
     private static final String INDEX_STORAGE = "mapdb";
@@ -49,7 +47,7 @@ final class HistoryOptions {
             names = "--data",
             paramLabel = "PLACE",
             description = "Read the history from local files: " + DataLocation.HELP
-                    + " (default without --server: the zoo.cfg that zkServer.sh uses).")
+                    + " (default without --server and ZK_SERVER: the zoo.cfg that zkServer.sh uses).")
     private @Nullable String data;
 
     @Option(
@@ -137,7 +135,7 @@ final class HistoryOptions {
     }
 
     private DataLocation place(ToolContext context) {
-        String text = data != null ? data : context.properties().get(CONFIG_PROPERTY);
+        String text = data != null ? data : context.properties().get(ToolTarget.CONFIG_PROPERTY);
         if (text == null) {
             throw new ToolException(ADVICE, ExitCodes.INVALID);
         }
@@ -177,21 +175,16 @@ final class HistoryOptions {
         }
     }
 
-    /** Returns the client address in the configuration file. A plain data directory has none. */
-    String ownServer(ToolContext context, ServerOptions options) {
+    /** Returns the server in the configuration file. A plain data directory has none. */
+    ToolTarget ownServer(ToolContext context, ServerOptions options) {
         Config config = place(context).config();
         if (config.flag("shadow.enabled")) {
             throw new ToolException(
                     "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
                     ExitCodes.INVALID);
         }
-        return LocalAddress.secure(config, options.properties(context.properties()))
-                .or(() -> LocalAddress.plaintext(config))
-                .orElseThrow(() -> new ToolException(
-                        "Specify the running servers with --server HOST:PORT"
-                                + (config.secureClientPort().isPresent()
-                                        ? ", or the TLS settings in CLIENT_JVMFLAGS."
-                                        : "."),
-                        ExitCodes.INVALID));
+        return ToolTarget.of(config, options.properties(context.properties()))
+                .orElseThrow(() ->
+                        new ToolException("Specify the running servers with --server HOST:PORT.", ExitCodes.INVALID));
     }
 }

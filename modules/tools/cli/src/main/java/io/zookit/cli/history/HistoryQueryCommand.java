@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -37,21 +38,16 @@ abstract class HistoryQueryCommand extends ToolCommand {
     private ServerOptions credentials = new ServerOptions();
 
     @Option(
-            names = "--server",
-            paramLabel = "SERVERS",
-            description =
-                    "One or more members of a running ensemble: HOST:PORT[,HOST:PORT...]. Without --data, the history is read"
-                            + " from the ensemble, which requires the superuser.")
-    private @Nullable String servers;
-
-    @Option(
             names = "--member",
             paramLabel = "ID",
-            description = "With --server: read the history of this member (default: the most complete one).")
+            description =
+                    "With --server, which requires the superuser: read the history of this member (default: the most complete one).")
     private @Nullable Long member;
 
     /** Null if the history is read from local files. */
     private @Nullable EnsembleHistory ensemble;
+
+    private @Nullable Connection connection;
 
     /** Runs the command and returns its exit code. */
     abstract int run(PrintWriter out) throws IOException;
@@ -77,7 +73,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
     }
 
     private @Nullable EnsembleHistory remoteHistory() {
-        if (servers != null && !source.isSpecified(context())) {
+        if (credentials.named(context().properties()).isPresent() && !source.isSpecified(context())) {
             try {
                 EnsembleAccess access = new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO);
                 return new EnsembleHistory(access, member, err());
@@ -89,7 +85,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
             throw new ToolException(
                     "--member requires --server, and excludes the options for local files.", ExitCodes.INVALID);
         }
-        if (servers != null && !writes()) {
+        if (credentials.option().isPresent() && !writes()) {
             throw new ToolException(
                     "--server excludes local files, such as those of --data or of a shadow.", ExitCodes.INVALID);
         }
@@ -145,7 +141,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
                         moment -> query(history -> history.contains(moment)));
     }
 
-    /** Parses the value of {@code --at}, and prints how a time was interpreted. */
+    /** Parses a moment that must not be in the future, and prints how a time was interpreted. */
     final @Nullable Moment pastMoment(@Nullable String text) {
         Moment moment = moment(text);
         if (moment != null && moment.isTime()) {
@@ -157,19 +153,24 @@ abstract class HistoryQueryCommand extends ToolCommand {
         return moment == null ? null : moment.requirePast(Instant.now());
     }
 
-    /** Returns the servers that the user has given, or else the one on this machine. */
+    /** Returns the servers that the user has named, or else the one on this machine. */
     final String servers() {
-        return servers == null ? source.ownServer(context(), credentials) : servers;
+        return connection().servers();
     }
 
     final Connection connection() {
-        String target = servers();
-        if (target.contains("/")) {
-            throw new ToolException(
-                    "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
-                    ExitCodes.INVALID);
+        if (connection == null) {
+            Optional<String> named = credentials.named(context().properties());
+            if (named.filter(servers -> servers.contains("/")).isPresent()) {
+                throw new ToolException(
+                        "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",
+                        ExitCodes.INVALID);
+            }
+            connection = named.isPresent()
+                    ? credentials.connection(null, context().properties(), commandLine())
+                    : credentials.connect(source.ownServer(context(), credentials), commandLine());
         }
-        return credentials.connection(target, context().properties(), commandLine());
+        return connection;
     }
 
     /** Returns one line of JSON that is safe to print on a terminal. */

@@ -1,5 +1,6 @@
 package io.zookit.cli.history;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.Timestamps;
 import io.zookit.cli.common.ToolException;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
         footer = "MOMENT is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class ReadCommand extends HistoryQueryCommand {
-    @Parameters(paramLabel = "PATH", description = "The znode.")
+    @Parameters(paramLabel = "PATH", converter = Converters.Znode.class, description = "The znode.")
     private String path = "";
 
     @Option(names = "--at", paramLabel = "MOMENT", description = "The state to read (default: the end of the log).")

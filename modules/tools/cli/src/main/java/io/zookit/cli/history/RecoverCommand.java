@@ -1,6 +1,7 @@
 package io.zookit.cli.history;
 
 import io.zookit.backup.RestoreOptions;
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.history.DeletedSubtree;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
         footer = "MOMENT is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class RecoverCommand extends LiveRestoreCommand {
-    @Parameters(paramLabel = "PATH", description = "The root of the subtree.")
+    @Parameters(paramLabel = "PATH", converter = Converters.Znode.class, description = "The root of the subtree.")
     private String path = "";
 
     @Option(names = "--at", paramLabel = "MOMENT", description = "The state to restore.")

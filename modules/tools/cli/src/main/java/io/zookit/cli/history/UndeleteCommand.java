@@ -1,5 +1,6 @@
 package io.zookit.cli.history;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.HexConverter;
 import io.zookit.cli.common.Timestamps;
@@ -32,7 +33,11 @@ import picocli.CommandLine.Parameters;
         footer = "MOMENT is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class UndeleteCommand extends LiveRestoreCommand {
-    @Parameters(arity = "0..1", paramLabel = "PATH", description = "The root of the deleted subtree.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PATH",
+            converter = Converters.Znode.class,
+            description = "The root of the deleted subtree.")
     private String path = "";
 
     @Option(
@@ -55,8 +60,9 @@ public final class UndeleteCommand extends LiveRestoreCommand {
 
     @Option(
             names = "--pause",
-            paramLabel = "SECONDS",
-            description = "The longest pause between the deletes of one deletion (default: ${DEFAULT-VALUE}).")
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "The longest pause between the deletes of one deletion (default: ${DEFAULT-VALUE}s).")
     private int pauseSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(History.PAUSE_MILLIS);
 
     @Option(names = "--overwrite", description = "Also replace the data and ACLs of znodes that were created again.")

@@ -1,5 +1,6 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.QuerySession;
@@ -21,17 +22,14 @@ import picocli.CommandLine.Parameters;
 public final class OwnerCommand extends QueryCommand {
     @Parameters(
             arity = "1..2",
-            paramLabel = "[SERVERS] PATH",
+            paramLabel = "PATH",
             hideParamSyntax = true,
-            description = {
-                "SERVERS: " + EnsembleAccess.SERVERS_HELP,
-                "PATH: The znode, including the chroot and the namespace of its clients."
-            })
+            description = "The znode, including the chroot and the namespace of its clients.")
     private List<String> arguments = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
-        String path = arguments.get(arguments.size() - 1);
+        String path = new Converters.Znode().convert(arguments.get(arguments.size() - 1));
         String problem = ZnodePath.problem(path);
         if (problem != null) {
             throw invalid(Escapes.unprintable(problem));

@@ -11,6 +11,7 @@ import io.zookit.status.SessionQueries.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,8 +27,8 @@ public final class SessionCommand {
             name = "list",
             description = "List the sessions with their users, addresses, ephemeral znodes, watches and request rates.")
     static final class ListAll extends QueryCommand {
-        @Parameters(arity = "0..1", paramLabel = "SERVERS", description = EnsembleAccess.SERVERS_HELP)
-        private String servers = EnsembleAccess.DEFAULT_SERVERS;
+        @Parameters(arity = "0..1", hidden = true)
+        private @Nullable String servers;
 
         @Option(
                 names = "--filter",
@@ -47,12 +48,9 @@ public final class SessionCommand {
     abstract static class OneSession extends QueryCommand {
         @Parameters(
                 arity = "1..2",
-                paramLabel = "[SERVERS] ID",
+                paramLabel = "ID",
                 hideParamSyntax = true,
-                description = {
-                    "SERVERS: " + EnsembleAccess.SERVERS_HELP,
-                    "ID: The session id, in hexadecimal or decimal."
-                })
+                description = "The session id, in hexadecimal or decimal.")
         private List<String> arguments = new ArrayList<>();
 
         final EnsembleAccess ensemble() {

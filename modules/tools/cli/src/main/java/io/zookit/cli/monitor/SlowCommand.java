@@ -1,9 +1,9 @@
 package io.zookit.cli.monitor;
 
-import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.QuerySession;
 import io.zookit.status.LoadQueries;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
             EnsembleCommand.PERMISSION_HELP
         })
 public final class SlowCommand extends QueryCommand {
-    @Parameters(arity = "0..1", paramLabel = "SERVERS", description = EnsembleAccess.SERVERS_HELP)
-    private String servers = EnsembleAccess.DEFAULT_SERVERS;
+    @Parameters(arity = "0..1", hidden = true)
+    private @Nullable String servers;
 
     @Option(names = "--count", paramLabel = "N", description = "The number of requests, newest first. Default: 20.")
     private int count = 20;

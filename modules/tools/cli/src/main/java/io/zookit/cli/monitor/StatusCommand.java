@@ -1,5 +1,6 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
@@ -8,6 +9,7 @@ import io.zookit.wire.JsonWriter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,8 +35,8 @@ public final class StatusCommand extends EnsembleCommand {
     private static final Duration LOOKUP_LIFETIME = Duration.ofMinutes(1);
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
-    @Parameters(arity = "0..1", paramLabel = "SERVERS", description = EnsembleAccess.SERVERS_HELP)
-    private String servers = EnsembleAccess.DEFAULT_SERVERS;
+    @Parameters(arity = "0..1", hidden = true)
+    private @Nullable String servers;
 
     @Option(names = "--json", description = "Print one JSON object; with --watch, one on each line.")
     private boolean json;
@@ -47,13 +49,18 @@ public final class StatusCommand extends EnsembleCommand {
     @Option(names = "--watch", description = "Repeat until interrupted.")
     private boolean watch;
 
-    @Option(names = "--every", paramLabel = "SECONDS", description = "The interval of --watch. Default: 2.")
+    @Option(
+            names = "--every",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "The interval of --watch. Default: 2s.")
     private int intervalSeconds = 2;
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "The time after which a member is unreachable. Default: 2.")
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "The time after which a member is unreachable. Default: 2s.")
     private int timeoutSeconds = 2;
 
     @Override

@@ -1,13 +1,17 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.QuerySession;
 import io.zookit.cli.common.ToolException;
 import io.zookit.client.SecureSockets;
+import io.zookit.config.Config;
+import io.zookit.config.ToolTarget;
 import io.zookit.status.LoadQueries;
 import io.zookit.status.ProbeException;
+import io.zookit.wire.Endpoint;
 import io.zookit.wire.JsonReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,8 +21,10 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,8 +33,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "top",
         description = {
-            "Show the subtrees, sessions, users and paths that cause the most load.",
-            "A client address covers the whole ensemble. " + EnsembleCommand.PERMISSION_HELP
+            "Show the subtrees, sessions and users that cause the most load.",
+            EnsembleCommand.PERMISSION_HELP
+                    + " Without credentials, reports on the local server through its admin port."
         })
 public final class TopCommand extends QueryCommand {
     /** Set by zkTool.sh if standard output is a terminal. */
@@ -40,12 +47,16 @@ public final class TopCommand extends QueryCommand {
     private static final int ANSWER_BYTES_MAX = 16 << 20;
     private static final int COUNT_MAX = LoadQueries.COUNT_MAX;
 
-    @Parameters(
-            index = "0",
-            paramLabel = "SERVERS",
-            description =
-                    "The client address of one or more members, or [https://]HOST:PORT of one server's admin port. Default: localhost:8080.",
-            defaultValue = "localhost:8080")
+    /** Scripts for earlier releases name the servers here. */
+    @Parameters(arity = "0..1", hidden = true)
+    private @Nullable String operand;
+
+    @Option(
+            names = "--all",
+            description = "Also rank by bytes, watches, children and data size, and rank paths and addresses.")
+    private boolean all;
+
+    /** The client addresses, or one admin port. */
     private String server = "";
 
     @Option(
@@ -55,7 +66,11 @@ public final class TopCommand extends QueryCommand {
             description = "The number of entries in each list, at most 100.")
     private int count = 10;
 
-    @Option(names = "--every", paramLabel = "SECONDS", description = "Refresh at this interval, in seconds.")
+    @Option(
+            names = "--every",
+            paramLabel = "DURATION",
+            converter = Converters.Seconds.class,
+            description = "Refresh at this interval.")
     private int seconds;
 
     @Option(
@@ -65,7 +80,7 @@ public final class TopCommand extends QueryCommand {
             description = "The URL path of the admin commands (admin.commandURL).")
     private String commands = "/commands";
 
-    private String clientPortProblem = "no valid response; it may require TLS (--cert, --key, --cacert)";
+    private String clientPortProblem = "";
     private int rounds;
 
     @Override
@@ -73,10 +88,14 @@ public final class TopCommand extends QueryCommand {
         if (count < 1 || count > COUNT_MAX || seconds < 0) {
             throw invalid("--count must be from 1 to " + COUNT_MAX + ", --every at least 1");
         }
-        if (!isClientAddress()) {
+        Optional<String> named = Optional.ofNullable(operand)
+                .or(() -> serverOptions().named(context().properties()));
+        server = named.or(this::localAdminPort).orElse("");
+        if (!server.isEmpty() && (named.isEmpty() || !isClientAddress())) {
             return repeat(this::printAdminPort);
         }
-        EnsembleAccess ensemble = access(server);
+        EnsembleAccess ensemble = access(operand);
+        server = named.orElse(ensemble.servers().get(0).toString());
         while (true) {
             int roundsBefore = rounds;
             try (QuerySession session = QuerySession.open(ensemble)) {
@@ -92,11 +111,33 @@ public final class TopCommand extends QueryCommand {
         }
     }
 
+    /** Returns the admin port of the local server, if the user has no credentials for its client port. */
+    private Optional<String> localAdminPort() {
+        if (serverOptions().hasCredentials(context().properties())) {
+            return Optional.empty();
+        }
+        Config config = ToolTarget.scriptsConfig(context().properties())
+                .orElseGet(() -> Config.builder().build());
+        String host = config.text("admin.serverAddress")
+                .filter(name -> !new Endpoint(name, 0).isWildcard())
+                .orElse("localhost");
+        return config.flag("admin.enableServer")
+                ? Optional.of((config.text("admin.forceHttps")
+                                        .map(Boolean::parseBoolean)
+                                        .orElse(false)
+                                ? SECURE
+                                : "")
+                        + (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":"
+                        + config.text("admin.serverPort").orElse("8080"))
+                : Optional.empty();
+    }
+
     private boolean isClientAddress() {
         if (server.startsWith(SECURE)) {
             return false;
         }
-        EnsembleAccess ensemble = access(server);
+        EnsembleAccess ensemble = access(operand);
+        clientPortProblem = "no valid response; it may require TLS (--cert, --key, --cacert)";
         try {
             return ensemble.servers().size() > 1
                     || ensemble.srvr(ensemble.servers().get(0)).matches("(?s)(Zookeeper version|This ZooKeeper).*");
@@ -129,7 +170,7 @@ public final class TopCommand extends QueryCommand {
     }
 
     private String text(Map<?, ?> rankings) {
-        return (redraws() ? EMPTY_SCREEN : "") + TopText.of(server, rankings);
+        return (redraws() ? EMPTY_SCREEN : "") + TopText.of(server, rankings, all);
     }
 
     private int printAdminPort() {
@@ -164,7 +205,7 @@ public final class TopCommand extends QueryCommand {
                 return body == null ? "" : new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
             }
         } catch (IOException silent) {
-            String asClientPort = server.startsWith(SECURE)
+            String asClientPort = clientPortProblem.isEmpty()
                     ? ""
                     : "As a client address, " + server + " failed: " + clientPortProblem + "." + System.lineSeparator();
             throw new ToolException(asClientPort + page + " does not respond (" + reason(silent)

@@ -1,31 +1,41 @@
 package io.zookit.cli.monitor;
 
 import io.zookit.model.Escapes;
+import io.zookit.status.LoadQueries;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Formats the response of the admin command {@code top} as one table per list. */
 final class TopText {
     private TopText() {}
 
-    static String of(String server, Map<?, ?> answer) {
+    /** @param all whether to add the lists beyond {@link LoadQueries#FIRST} */
+    static String of(String server, Map<?, ?> answer, boolean all) {
         StringBuilder text = new StringBuilder(server);
         if (answer.get("seconds") instanceof Number seconds) {
             text.append(", requests of the last ").append(seconds.longValue()).append(" seconds");
         }
         text.append('\n');
-        answer.forEach((name, value) -> {
-            if (value instanceof List<?> rows && !rows.isEmpty() && !name.equals("missing")) {
-                text.append('\n').append(name.toString().replace('_', ' ')).append('\n');
-                rows.forEach(row -> append(text, row));
-            }
-        });
-        return text.toString();
+        Stream.concat(
+                        LoadQueries.FIRST.stream(),
+                        answer.keySet().stream().map(String::valueOf).filter(name -> all && name.contains("_by_")))
+                .distinct()
+                .forEach(name -> {
+                    StringBuilder rows = new StringBuilder();
+                    if (answer.get(name) instanceof List<?> list) {
+                        list.forEach(row -> append(rows, row));
+                    }
+                    text.append(rows.isEmpty() ? "" : "\n" + name.replace('_', ' ') + "\n" + rows);
+                });
+        return text + (all ? "" : "\n--all adds the rankings by bytes, watches and size.\n");
     }
 
     private static void append(StringBuilder text, Object row) {
-        if (row instanceof Map<?, ?> fields && fields.get("value") instanceof Number value) {
+        if (row instanceof Map<?, ?> fields
+                && fields.get("value") instanceof Number value
+                && value.doubleValue() != 0) {
             boolean whole = value.doubleValue() == value.longValue();
             text.append(String.format(Locale.ROOT, whole ? "%,14.0f" : "%,14.1f", value.doubleValue()))
                     .append("  ")

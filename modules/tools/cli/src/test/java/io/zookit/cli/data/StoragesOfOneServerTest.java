@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.TestTools;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolContext;
-import io.zookit.cli.config.CheckConfigCommand;
+import io.zookit.cli.config.ServerCheck;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Txn;
@@ -71,7 +71,7 @@ final class StoragesOfOneServerTest {
     private List<String> refusals(String storage) {
         DataLocation place = DataLocation.parse(place(storage), tools);
         try (DataLocation.Opened opened = place.open(tools)) {
-            return CheckConfigCommand.newerData(place, opened.storage(), tools);
+            return ServerCheck.newerData(place, opened.storage(), tools);
         }
     }
 

@@ -103,6 +103,7 @@ class TopCommandTest {
                 paths by watches
                          1,200  /a
                            0.3  /\\u001b[2J
-                """, TopText.of("zoo1:8080", answer));
+                """, TopText.of("zoo1:8080", answer, true));
+        assertEquals(-1, TopText.of("zoo1:8080", answer, false).indexOf("paths by"));
     }
 }

@@ -1,0 +1,138 @@
+package io.zookit.config;
+
+import io.zookit.wire.Endpoint;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How a command-line tool reaches the server of a configuration file on the same machine. Not part of the public API.
+ *
+ * @param server the client address of that server
+ * @param members the client addresses of all members, as far as the file shows them
+ * @param properties the tool's client properties. For a TLS port they enable TLS, with the server's stores unless the user has given any
+ */
+public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, String> properties) {
+    /** The environment variable that names the servers if no option does. It takes precedence over the file. */
+    public static final String VARIABLE = "ZK_SERVER";
+
+    /** The system property in which the scripts pass the configuration file. */
+    public static final String CONFIG_PROPERTY = "zookit.config";
+
+    private static final String SECURE = "zookeeper.client.secure";
+    private static final String CLIENT_KEYS = "zookeeper.ssl.";
+    private static final List<String> SERVER_KEYS = List.of("ssl.", "transport.netty.ssl.");
+    private static final Endpoint DEFAULT = new Endpoint("localhost", 2181);
+
+    /**
+     * Returns the target of the scripts' configuration file, or {@code localhost:2181} if its directory has none.
+     *
+     * @throws IllegalArgumentException if the file or its directory cannot be read
+     */
+    public static ToolTarget ofScripts(Map<String, String> properties) {
+        return scriptsConfig(properties)
+                .flatMap(config -> of(config, properties))
+                .orElse(new ToolTarget(DEFAULT, List.of(DEFAULT), properties));
+    }
+
+    /** Reads the scripts' configuration file, as {@link #ofScripts} does. */
+    public static Optional<Config> scriptsConfig(Map<String, String> properties) {
+        String name = properties.get(CONFIG_PROPERTY);
+        if (name == null) {
+            return Optional.empty();
+        }
+        Path file = Path.of(name).toAbsolutePath();
+        if (Files.isReadable(file)) {
+            return Optional.of(Config.read(List.of(name), properties));
+        } else if (Files.notExists(file) && Files.isDirectory(file.resolveSibling(""))) {
+            return Optional.empty();
+        }
+        throw new IllegalArgumentException(
+                name + " cannot be read. Correct --config, or specify the ensemble with --server");
+    }
+
+    /** Returns the target of a configuration, unless it has no client port. The TLS port is used if the properties enable TLS, or if there is no other. */
+    public static Optional<ToolTarget> of(Config config, Map<String, String> properties) {
+        long id = config.serverId().orElse(0);
+        Ensemble.ClientAddress plain = config.clientAddress(id);
+        Optional<Ensemble.Member> own =
+                Optional.ofNullable(config.ensemble().members().get(id));
+        int plainPort = plain.port();
+        int securePort = config.secureClientPort()
+                .orElse(own.flatMap(member -> member.secureClients().stream().findFirst())
+                        .map(Ensemble.ClientAddress::port)
+                        .orElse(0));
+        if (securePort != 0 && (plainPort == 0 || isSecure(properties))) {
+            // A member's certificate names the host of its server line, and rarely localhost.
+            String host = config.secureClientPortAddress()
+                    .or(() -> own.flatMap(member ->
+                            ClientListener.specific(member.addresses().get(0).host())))
+                    .orElse(DEFAULT.host());
+            return Optional.of(new ToolTarget(
+                    new Endpoint(host, securePort), members(config, true, securePort), withTls(config, properties)));
+        }
+        String host = ClientListener.specific(plain.host()).orElse(DEFAULT.host());
+        return plainPort == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new ToolTarget(new Endpoint(host, plainPort), members(config, false, plainPort), properties));
+    }
+
+    /** A server line without a port of the wanted kind implies the same port on every member. */
+    private static List<Endpoint> members(Config config, boolean secure, int ownPort) {
+        boolean linesNameTlsPorts = secure && config.clientPort().isEmpty();
+        return config.ensemble().members().values().stream()
+                .map(member -> {
+                    String host = member.addresses().get(0).host();
+                    return Stream.concat(
+                                    secure ? member.secureClients().stream() : Stream.empty(),
+                                    !secure || linesNameTlsPorts ? member.clients().stream() : Stream.empty())
+                            .findFirst()
+                            .map(line -> new Endpoint(
+                                    ClientListener.specific(line.host()).orElse(host), line.port()))
+                            .orElse(new Endpoint(host, ownPort));
+                })
+                .distinct()
+                .toList();
+    }
+
+    private static Map<String, String> withTls(Config config, Map<String, String> properties) {
+        Map<String, String> all = new HashMap<>(properties);
+        all.put(SECURE, "true");
+        if (!hasTlsSettings(properties)) {
+            for (ConfigEntry entry : config.entries()) {
+                SERVER_KEYS.stream()
+                        .filter(entry.key()::startsWith)
+                        .forEach(keys -> all.put(CLIENT_KEYS + entry.key().substring(keys.length()), entry.value()));
+            }
+        }
+        return all;
+    }
+
+    /** Returns whether client properties have stores or other TLS settings of their own. */
+    public static boolean hasTlsSettings(Map<String, String> properties) {
+        return properties.keySet().stream()
+                .anyMatch(name -> name.startsWith(CLIENT_KEYS) && !name.startsWith(CLIENT_KEYS + "quorum."));
+    }
+
+    private static boolean isSecure(Map<String, String> properties) {
+        return Boolean.parseBoolean(properties.getOrDefault(SECURE, "").strip());
+    }
+
+    /** Returns whether the connection uses TLS. */
+    public boolean isSecure() {
+        return isSecure(properties);
+    }
+
+    /** Returns the connect string of all members, or of the server if it is standalone. */
+    public String allServers() {
+        return members.size() < 2
+                ? server.toString()
+                : members.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,88 @@
+// The views of the load, the slow requests and the watches.
+
+import {element} from './dom.js';
+import {count, dateTime, parentOf} from './format.js';
+import {filterHash, pathColumn, sessionColumn, sessionLink, znodeLink} from './links.js';
+import {gaps, Report} from './report.js';
+import {get} from './server.js';
+import {numberColumn, Table, textColumn} from './table.js';
+
+const FIRST_RANKINGS = 3;
+const SECONDARY = {class: 'secondary'};
+
+const milliseconds = value => `${count(value)} ms`;
+const capitalized = words => words[0].toUpperCase() + words.slice(1).replace('_per_second', '/s').replace('_', ' ');
+
+/** Sequential znodes are ranked by their prefix, which is no znode. */
+const rankedPath = title => ({...pathColumn(title, 'name'), cell: ({name}) => znodeLink(/[-_]$/.test(name) ? parentOf(name) : name, name)});
+const sessionsOf = title => textColumn(title, 'name', {class: 'text', cell: ({name}) => element('a', {href: filterHash('sessions', name)}, name)});
+
+const SUBJECTS = {
+  subtrees: [rankedPath('Subtree')],
+  paths: [rankedPath('Path')],
+  sessions: [sessionColumn(), textColumn('User', 'user', {class: 'text'}), textColumn('Address', 'address', {class: 'text'})],
+  users: [sessionsOf('User')],
+  clients: [sessionsOf('Address')],
+};
+
+/** The name of a session's row consists of its id, address and user. */
+function withSession(row) {
+  const [session, address, ...user] = row.name.split(' ');
+  return {...row, session, address, user: user.join(' ')};
+}
+
+export function loadView(box) {
+  const tables = {};
+  const more = element('details');
+  const ranking = ([name, rows]) => {
+    const [subject, unit] = name.split('_by_');
+    const title = `${capitalized(subject)} by ${capitalized(unit).toLowerCase()}`;
+    tables[name] ??= new Table(title, [...SUBJECTS[subject] ?? [textColumn('Name', 'name')], numberColumn(capitalized(unit), 'value')], 'No requests.');
+    return element('section', {}, element('div', {class: 'heading'}, element('h2', {}, title)),
+      tables[name].show(subject === 'sessions' ? rows.map(withSession) : rows));
+  };
+  return new Report(box, async () => {
+    const result = await get('diagnostics', {view: 'top'});
+    const rankings = Object.entries(result).filter(([name]) => name.includes('_by_')).map(([name, rows]) => [name, rows.filter(row => row.value)]);
+    more.replaceChildren(element('summary', {}, 'More rankings'),
+      element('div', {class: 'rankings'}, rankings.slice(FIRST_RANKINGS).filter(([, rows]) => rows.length).map(ranking)));
+    return [gaps(result), element('div', {class: 'rankings'}, rankings.slice(0, FIRST_RANKINGS).map(ranking)), more];
+  });
+}
+
+export function slowView(box) {
+  const member = numberColumn('Member', 'member', String);
+  const requests = new Table('Slow requests', [
+    textColumn('Time', 'time', {...SECONDARY, cell: row => dateTime(row.time)}),
+    numberColumn('Member', 'member', String, SECONDARY),
+    numberColumn('Total', 'total_millis', milliseconds),
+    ...['Queue', 'Disk', 'Quorum', 'Execution'].map(phase => numberColumn(phase, `${phase.toLowerCase()}_millis`, milliseconds, SECONDARY)),
+    textColumn('Operation', 'operation', SECONDARY),
+    pathColumn('Path', 'path'),
+    sessionColumn(SECONDARY),
+    textColumn('User', 'user', {class: 'text'}),
+  ], 'No request has taken 100 ms.');
+  const disks = new Table('Disks', [member, numberColumn('Slowest recent log write', 'slowest_log_write_millis', milliseconds)],
+    'No recent log write has taken 5 ms.');
+  return new Report(box, async () => {
+    const result = await get('diagnostics', {view: 'slow'});
+    return [
+      gaps(result),
+      requests.show(result.requests),
+      element('div', {class: 'rankings'}, disks.show(result.members.filter(row => row.slowest_log_write_millis))),
+    ];
+  });
+}
+
+export function watchesView(box) {
+  const watchers = row => [row.sessions.map((id, index) => [index > 0 && ', ', sessionLink(id)]), row.watches > row.sessions.length && ', …'];
+  const table = new Table('Watches', [
+    pathColumn('Znode', 'path'),
+    numberColumn('Watches', 'watches'),
+    {title: 'Sessions', cell: watchers, class: 'text'},
+  ], 'No watch on this server matches.');
+  return new Report(box, async filter => {
+    const {rows, total} = await get('watches', {filter});
+    return [gaps({missing: [], truncated: total > rows.length}), table.show(rows)];
+  }, 'Path or session');
+}

@@ -1,0 +1,142 @@
+// The sessions of the ensemble, one session, and the contenders for a lock. Users who are not operators see this server's connections.
+
+import {ask, element, notice, told} from './dom.js';
+import {count, dateTime, duration, sentence} from './format.js';
+import {pathColumn, sessionColumn, znodeLink} from './links.js';
+import {gaps, isOperator, Report} from './report.js';
+import {get, post} from './server.js';
+import {numberColumn, Table, textColumn} from './table.js';
+
+const CLOSE_POLL_MILLIS = 500;
+const CLOSE_MARGIN_MILLIS = 20000;
+const SECONDARY = {class: 'secondary'};
+const NO_MATCH = 'No session matches.';
+
+const CLIENT = [
+  textColumn('User', 'user', {class: 'text'}),
+  textColumn('Address', 'address', {class: 'text'}),
+  textColumn('State', 'state', SECONDARY),
+  numberColumn('Member', 'member', String, SECONDARY),
+];
+
+const ACTIVITY = [
+  numberColumn('Age', 'age_millis', duration, SECONDARY),
+  numberColumn('Ephemerals', 'ephemerals', count, SECONDARY),
+  numberColumn('Watches', 'watches', count, SECONDARY),
+  numberColumn('Requests/s', 'requests_per_second', count, SECONDARY),
+];
+
+const milliseconds = value => `${count(value)} ms`;
+
+const CONNECTION = [
+  textColumn('Connected', 'established', {...SECONDARY, cell: row => dateTime(row.established)}),
+  textColumn('Last request', 'last_operation', SECONDARY),
+  numberColumn('Outstanding', 'outstanding_requests', count, SECONDARY),
+  numberColumn('Requests', 'packets_received'),
+  numberColumn('Mean latency', 'avg_latency', milliseconds, SECONDARY),
+  numberColumn('Max latency', 'max_latency', milliseconds, SECONDARY),
+];
+
+const LOCAL_ADDRESS = textColumn('Address', 'remote_socket_address', {class: 'text'});
+
+const facts = (columns, row) => row ? columns.map(column => [element('dt', {}, column.title), element('dd', {}, column.cell(row))]) : [];
+
+const paths = (title, list, total) => list?.length > 0 && element('section', {class: 'card empty stack'},
+  element('h3', {}, title + (list.length < total ? ` (${count(list.length)} of ${count(total)})` : '')),
+  element('ul', {class: 'paths'}, list.map(path => element('li', {}, znodeLink(path)))));
+
+/** Resolves to the result of an ensemble query, or to a warning that says why only this server is shown. */
+async function queryEnsemble(parameters) {
+  const local = reason => ({warning: element('p', {class: 'callout info'}, `Showing only this server's connections. ${reason}`)});
+  try {
+    return await isOperator() ? {result: await get('diagnostics', parameters)} : local('Log in as an operator to see the sessions and users of all members.');
+  } catch (failure) {
+    return local(sentence(failure.message));
+  }
+}
+
+export const contenderTable = () => new Table('Holders and waiters', [
+  textColumn('Role', 'role', {cell: row => row.role.replace('_', ' ')}),
+  sessionColumn(),
+  ...CLIENT.slice(0, 3),
+  numberColumn('Age', 'znode_age_millis', duration, SECONDARY),
+  {...pathColumn('Znode', 'znode'), cell: row => znodeLink(row.znode, `…${row.znode.slice(-15)}`), class: 'secondary'},
+]);
+
+export class SessionsView {
+  constructor(box) {
+    this.all = new Table('Sessions', [sessionColumn(), ...CLIENT, ...ACTIVITY], NO_MATCH);
+    this.local = new Table('Connections', [sessionColumn(), LOCAL_ADDRESS, ...CONNECTION], NO_MATCH);
+    this.report = new Report(box, (filter, path) => path === '/' ? this.list(filter) : this.details(path.slice(1)), 'Id, user or address');
+  }
+
+  show(place) {
+    return this.report.show(place);
+  }
+
+  async list(filter) {
+    const {result, warning} = await queryEnsemble({view: 'sessions', filter});
+    if (result) {
+      return [gaps(result), this.all.show(result.sessions)];
+    }
+    const {rows, total} = await get('sessions', {filter});
+    return [warning, gaps({missing: [], truncated: total > rows.length}), this.local.show(rows)];
+  }
+
+  async details(id) {
+    const {result: session, warning} = await queryEnsemble({view: 'session', id});
+    const wanted = session?.session ?? id;
+    const connection = (await get('sessions', {filter: wanted})).rows.find(row => row.session === wanted);
+    const close = element('button', {class: 'danger', click: () => told(() => this.close(session))}, 'Close session…');
+    return [
+      session ? gaps(session) : warning,
+      element('section', {class: 'card empty stack'},
+        element('div', {class: 'heading'}, element('h2', {}, `Session ${wanted}`), session && close),
+        !session && !connection && element('p', {}, 'This session is not connected to this server.'),
+        element('dl', {},
+          session ? facts([...CLIENT, ...ACTIVITY, numberColumn('Timeout', 'timeout_millis', duration)], session)
+            : facts([LOCAL_ADDRESS, numberColumn('Timeout', 'session_timeout', duration)], connection),
+          facts(CONNECTION, connection))),
+      paths('Ephemeral znodes', session?.ephemeral_paths, session?.ephemerals),
+      paths('Watched paths', session?.watched_paths, session?.watches),
+    ];
+  }
+
+  async close(session) {
+    const id = session.session;
+    let request;
+    const closed = await ask(`Close session ${id}?`, [
+      element('p', {}, `Its client is disconnected now. Its ephemeral znodes are deleted within ${duration(session.timeout_millis)}, `
+        + 'so that even an unreachable client has given up its locks by then.',
+      session.state === 'unknown' && ' A client of an Apache ZooKeeper member notices nothing until the session has ended.'),
+      element('label', {class: 'choice'}, element('input', {type: 'checkbox', name: 'now'}), 'Delete them immediately; the client is dead'),
+    ], 'Close session', form => {
+      request = form.has('now') ? {id, now: ''} : {id};
+      return post('close-session', request);
+    }, {danger: true, cancelable: false});
+    if (closed) {
+      notice(`Session ${id} is no longer served. Keep this page open until it has ended.`, true);
+      await awaitEnd(session, request);
+      await this.report.refresh();
+      notice(`Session ${id} has ended.`, true);
+    }
+  }
+}
+
+/** Repeats the request until the session has ended, because a new leader does not know of it. */
+async function awaitEnd(session, request) {
+  const deadline = Date.now() + 2 * session.timeout_millis + CLOSE_MARGIN_MILLIS;
+  let ended = session.local;
+  let obstacle = '';
+  while (!ended && Date.now() < deadline) {
+    await new Promise(resolve => setTimeout(resolve, CLOSE_POLL_MILLIS));
+    try {
+      ({ended} = await post('continue-close-session', request));
+    } catch (failure) {
+      obstacle = ` (${failure.message})`;
+    }
+  }
+  if (!ended) {
+    throw new Error(`Session ${request.id} may still exist${obstacle}. Close it again.`);
+  }
+}
