@@ -255,16 +255,15 @@ mode_of() {
 
 # Waits until these servers serve clients; half a minute is plenty, unless much has to be recovered.
 await_service() {
-  local number tries
+  local number deadline
   for number in "$@"; do
-    tries=0
+    deadline=$((SECONDS + 30))
     while [ -z "$(mode_of "$number")" ]; do
-      if [ "$tries" -ge 150 ]; then
+      if [ "$SECONDS" -ge "$deadline" ]; then
         echo "server $number does not serve clients after 30 seconds; see $directory/$number/logs" >&2
         return 1
       fi
       sleep 0.2
-      tries=$((tries + 1))
     done
   done
 }

@@ -472,11 +472,12 @@ status() {
       classpath="$classpath:$jar"
     done
   done
-  # JVMFLAGS also holds the server's heap, agents and JMX port, so only the properties for TLS are taken from it.
+  # These variables also hold the server's heap, agents and JMX port, so only the properties for TLS are taken from them.
   local flag properties=()
-  read_flags "${JVMFLAGS:-}"
+  read_flags "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JVMFLAGS:-} ${_JAVA_OPTIONS:-}"
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   for flag in "${user_flags[@]}"; do
-    case "$flag" in -Dzookeeper.* | -Djavax.net.* | -Djava.security.*) properties+=("$flag") ;; esac
+    case "$flag" in -Dzookeeper.* | -Djavax.net.* | -Djava.security.* | -Djava.net.*) properties+=("$flag") ;; esac
   done
   read_flags "${CLIENT_JVMFLAGS:-}"
   default_tool_flags

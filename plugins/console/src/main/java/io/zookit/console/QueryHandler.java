@@ -52,12 +52,7 @@ final class QueryHandler {
         String filter = parameters.getOrDefault("filter", "");
         return switch (name) {
             case "visitor" -> json(visitor(request));
-            case "operator" ->
-                json(Map.of(
-                        "operator",
-                        visitors.of(request)
-                                .filter(visitor -> visitor.znodes().isOperator())
-                                .isPresent()));
+
             case "children" -> bulk(visitors.reader(request), visitor -> children(visitor, parameters));
             case "znode" -> json(znode(visitors.reader(request).znodes(), path(parameters)));
             case "count" ->

@@ -31,6 +31,10 @@ final class RefusedException extends RuntimeException {
         return switch (error) {
             case NO_NODE -> new RefusedException(NOT_FOUND, path + " does not exist");
             case NO_AUTH -> new RefusedException(FORBIDDEN, "the ACL of " + path + " does not allow this operation");
+            case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
+                new RefusedException(
+                        FORBIDDEN,
+                        "the server enforces an authentication scheme other than digest, with which the console logs in");
             case BAD_VERSION -> new RefusedException(CONFLICT, path + " was modified by another client");
             case NODE_EXISTS -> new RefusedException(CONFLICT, path + " already exists");
             case NOT_EMPTY -> new RefusedException(CONFLICT, path + " has children");

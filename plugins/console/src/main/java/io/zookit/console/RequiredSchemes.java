@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The schemes of which the server requires one. It would close the connection of a visitor without such an identity, and keep the
+ * The schemes of which the server requires one. It would close the connection of a guest without such an identity, and keep the
  * session until it expires, so the console opens none.
  */
 record RequiredSchemes(List<String> schemes) {
@@ -28,11 +28,10 @@ record RequiredSchemes(List<String> schemes) {
                 .toList());
     }
 
-    /** Returns whether the server admits a visitor, who logs in with the digest scheme or not at all. */
-    boolean admit(PeerFacts client, boolean loggedIn) {
+    /** Returns whether the server admits a visitor who has not logged in. */
+    boolean admitGuest(PeerFacts client) {
         return schemes.isEmpty()
                 || schemes.contains("ip")
-                || (schemes.contains("x509") && !client.certificates().isEmpty())
-                || (schemes.contains("digest") && loggedIn);
+                || (schemes.contains("x509") && !client.certificates().isEmpty());
     }
 }

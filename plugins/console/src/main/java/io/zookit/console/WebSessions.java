@@ -88,7 +88,7 @@ final class WebSessions implements AutoCloseable {
         Optional<WebSession> visitor;
         synchronized (this) {
             visitor = user(token, address);
-            if (visitor.isEmpty() && isGuest(request) && known.required().admit(request.client(), false)) {
+            if (visitor.isEmpty() && isGuest(request) && known.required().admitGuest(request.client())) {
                 visitor = Optional.of(guest(request.client()));
                 left = guests.size() > GUESTS_MAX ? removeFirst(guests) : null;
             }
@@ -191,13 +191,7 @@ final class WebSessions implements AutoCloseable {
             attempts.failed(address);
             throw new RefusedException(RefusedException.UNKNOWN, "invalid user name or password");
         }
-        if (!known.required().admit(client, true)) {
-            throw new RefusedException(
-                    RefusedException.FORBIDDEN,
-                    "the server requires authentication with "
-                            + String.join(" or ", known.required().schemes())
-                            + ", and the console supports only digest and x509");
-        }
+
         byte[] number = new byte[TOKEN_BYTES];
         random.nextBytes(number);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(number);

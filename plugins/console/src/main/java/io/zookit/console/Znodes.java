@@ -10,7 +10,6 @@ import io.zookit.subtree.InProcessClient;
 import io.zookit.subtree.Response;
 import io.zookit.subtree.ZnodeRequest;
 import io.zookit.subtree.ZnodeSession;
-import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,11 +105,6 @@ final class Znodes implements AutoCloseable {
                             + ZnodePath.CONFIG);
         }
         return check(response, "the query");
-    }
-
-    /** Returns whether the client may send queries. A request for an unknown result has no effect, and is not audited. */
-    boolean isOperator() {
-        return client.control(ControlRequest.QUERY_RESULT, 0, new byte[0]).code() == ErrorCode.OK;
     }
 
     /** Pipelines one read for each path, and returns the responses in order. */

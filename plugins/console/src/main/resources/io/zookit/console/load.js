@@ -15,7 +15,7 @@ const capitalized = words => words[0].toUpperCase() + words.slice(1).replace('_p
 
 /** Sequential znodes are ranked by their prefix, which is no znode. */
 const rankedPath = title => ({...pathColumn(title, 'name'), cell: ({name}) => znodeLink(/[-_]$/.test(name) ? parentOf(name) : name, name)});
-const sessionsOf = title => textColumn(title, 'name', {class: 'text', cell: ({name}) => element('a', {href: filterHash('sessions', name)}, name)});
+const sessionsOf = title => textColumn(title, 'name', {class: 'text', cell: ({name}) => element('a', {href: filterHash('sessions', /^[\d.]+$/.test(name) ? `${name}:` : name)}, name)});
 
 const SUBJECTS = {
   subtrees: [rankedPath('Subtree')],
@@ -61,6 +61,7 @@ export function slowView(box) {
     pathColumn('Path', 'path'),
     sessionColumn(SECONDARY),
     textColumn('User', 'user', {class: 'text'}),
+    textColumn('Address', 'address', {class: 'text'}),
   ], 'No request has taken 100 ms.');
   const disks = new Table('Disks', [member, numberColumn('Slowest recent log write', 'slowest_log_write_millis', milliseconds)],
     'No recent log write has taken 5 ms.');

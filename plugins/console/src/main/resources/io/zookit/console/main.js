@@ -7,7 +7,7 @@ import {startLiveUpdates} from './live.js';
 import {loadView, slowView, watchesView} from './load.js';
 import {Overview} from './overview.js';
 import {poll} from './poll.js';
-import {userChanged} from './report.js';
+import {current, loginAdvice} from './report.js';
 import {CHARTS, ChartPanel, Samples} from './samples.js';
 import {SearchView} from './search.js';
 import {get, post} from './server.js';
@@ -17,6 +17,7 @@ import {Tree} from './tree.js';
 import {ZnodeView} from './znode.js';
 
 const TABS = ['overview', 'znodes', 'sessions', 'load', 'slow', 'watches', 'metrics'];
+const ZNODE_VIEWS = ['history', 'owners'];
 const CHART_MILLIS = 2500;
 
 /** The user and their permissions; empty until the server has responded. */
@@ -71,10 +72,10 @@ function decoded(part) {
 function place() {
   const [, name, path = '', query] = /^(?:#\/?)?([a-z]*)(?:(\/.*)|\?(.*))?/.exec(location.hash);
   // Earlier releases had the sessions of the ensemble below "diagnostics".
-  const view = [...TABS, 'history'].includes(name) ? name : name === 'diagnostics' ? 'sessions' : TABS[0];
+  const view = [...TABS, ...ZNODE_VIEWS].includes(name) ? name : name === 'diagnostics' ? 'sessions' : TABS[0];
   return {
     view,
-    tab: view === 'history' ? 'znodes' : view,
+    tab: ZNODE_VIEWS.includes(view) ? 'znodes' : view,
     path: '/' + path.split('/').filter(each => each).map(decoded).join('/'),
     filter: new URLSearchParams(query).get('filter') ?? '',
   };
@@ -122,8 +123,8 @@ async function show(fromTree = false) {
 async function showZnode(view, path, fromTree) {
   // The znode view reports why a path cannot be read.
   const revealed = fromTree || tree.reveal(path).catch(() => false);
-  if (view === 'history') {
-    await Promise.all([revealed, znode.showHistory(path)]);
+  if (ZNODE_VIEWS.includes(view)) {
+    await Promise.all([revealed, view === 'history' ? znode.showHistory(path) : znode.showOwners(path)]);
   } else {
     const run = znode.run;
     await revealed;
@@ -133,8 +134,7 @@ async function showZnode(view, path, fromTree) {
 }
 
 function showClosed() {
-  const text = visitor.canLogIn ? 'Log in to access znodes.'
-    : 'Access to znodes requires a login. Add users to management.console.users in zoo.cfg.';
+  const text = `Log in to access znodes.${loginAdvice()}`;
   byId('znode').replaceChildren(...'reads' in visitor ? [element('p', {class: 'card empty'}, text)] : []);
 }
 
@@ -144,14 +144,13 @@ async function loadVisitor() {
     visitor = {...visitor, unknown: true};
     throw failure;
   });
-  znode.visitor = visitor;
+  znode.visitor = current.visitor = visitor;
   byId('user').textContent = visitor.user ?? '';
   byId('login').hidden = !visitor.canLogIn;
   byId('login').textContent = visitor.user ? 'Log out' : 'Log in';
 }
 
 async function begin() {
-  userChanged();
   await loadVisitor();
   // A user whose login has expired can log in again without losing an edit.
   if (!znode.dirty) {

@@ -3,25 +3,17 @@
 import {element} from './dom.js';
 import {clock} from './format.js';
 import {filterHash} from './links.js';
-import {get} from './server.js';
 
-let operator;
+/** The user and their permissions, which main.js keeps current. */
+export const current = {visitor: {}};
 
-/** Forgets the permissions of the previous user. */
-export function userChanged() {
-  operator = undefined;
-}
-
-/** Resolves to whether the user may query the whole ensemble. */
-export async function isOperator() {
-  operator ??= (await get('operator')).operator;
-  return operator;
-}
+/** Returns how to get a login, to follow the reason why one is needed. */
+export const loginAdvice = () => current.visitor.canLogIn ? '' : ' No user can log in; add one to management.console.users in zoo.cfg.';
 
 /** Returns a warning for each part that an ensemble query lacks. */
 export const gaps = result => [
   ...result.missing.map(({member, reason}) => `Server ${member} is missing: ${reason}.`),
-  ...result.truncated ? ['The list is truncated.'] : [],
+  ...result.truncated ? ['The list is truncated, so sorting covers only the rows shown. Use a filter.'] : [],
 ].map(gap => element('p', {class: 'callout warn'}, gap));
 
 export class Report {
@@ -58,7 +50,7 @@ export class Report {
     const run = ++this.run;
     this.state.textContent = 'Loading…';
     const content = await this.load(this.filter.value.trim(), this.path)
-      .catch(failure => [element('p', {role: 'alert', class: 'callout bad'}, failure.message)]);
+      .catch(failure => [element('p', {role: 'alert', class: 'callout bad'}, failure.message + (failure.status === 401 ? loginAdvice() : ''))]);
     if (run === this.run) {
       this.state.textContent = `As of ${clock(Date.now())}`;
       this.content.replaceChildren(...content.flat().filter(Boolean));

@@ -1,9 +1,9 @@
 // The sessions of the ensemble, one session, and the contenders for a lock. Users who are not operators see this server's connections.
 
 import {ask, element, notice, told} from './dom.js';
-import {count, dateTime, duration, sentence} from './format.js';
+import {count, dateTime, duration, parentOf} from './format.js';
 import {pathColumn, sessionColumn, znodeLink} from './links.js';
-import {gaps, isOperator, Report} from './report.js';
+import {current, gaps, loginAdvice, Report} from './report.js';
 import {get, post} from './server.js';
 import {numberColumn, Table, textColumn} from './table.js';
 
@@ -37,6 +37,9 @@ const CONNECTION = [
   numberColumn('Max latency', 'max_latency', milliseconds, SECONDARY),
 ];
 
+const LOCAL = {class: 'secondary', optional: 'packets_received', hint: 'Only for the connections of this server'};
+const BACKLOG = [numberColumn('Outstanding', 'outstanding_requests', count, LOCAL), numberColumn('Max latency', 'max_latency', milliseconds, LOCAL)];
+
 const LOCAL_ADDRESS = textColumn('Address', 'remote_socket_address', {class: 'text'});
 
 const facts = (columns, row) => row ? columns.map(column => [element('dt', {}, column.title), element('dd', {}, column.cell(row))]) : [];
@@ -45,27 +48,36 @@ const paths = (title, list, total) => list?.length > 0 && element('section', {cl
   element('h3', {}, title + (list.length < total ? ` (${count(list.length)} of ${count(total)})` : '')),
   element('ul', {class: 'paths'}, list.map(path => element('li', {}, znodeLink(path)))));
 
-/** Resolves to the result of an ensemble query, or to a warning that says why only this server is shown. */
+/** Resolves to the result of an ensemble query, or to its failure and a warning that says why only this server is shown. */
 async function queryEnsemble(parameters) {
-  const local = reason => ({warning: element('p', {class: 'callout info'}, `Showing only this server's connections. ${reason}`)});
-  try {
-    return await isOperator() ? {result: await get('diagnostics', parameters)} : local('Log in as an operator to see the sessions and users of all members.');
-  } catch (failure) {
-    return local(sentence(failure.message));
+  const local = reason => element('p', {class: 'callout info'}, `Showing only this server's connections. ${reason}`);
+  if (!current.visitor.user) {
+    return {warning: local(`Log in as an operator to see the sessions of all members.${loginAdvice()}`)};
   }
+  return get('diagnostics', parameters).then(result => ({result}), failure => ({failure, warning: local(failure.message)}));
 }
 
-export const contenderTable = () => new Table('Holders and waiters', [
-  textColumn('Role', 'role', {cell: row => row.role.replace('_', ' ')}),
-  sessionColumn(),
-  ...CLIENT.slice(0, 3),
-  numberColumn('Age', 'znode_age_millis', duration, SECONDARY),
-  {...pathColumn('Znode', 'znode'), cell: row => znodeLink(row.znode, `…${row.znode.slice(-15)}`), class: 'secondary'},
-]);
+/** Returns the report of the holders and waiters of a lock, given its path or that of a contender. */
+export function ownersReport(box) {
+  const table = new Table('Holders and waiters', [
+    textColumn('Role', 'role', {cell: row => row.role.replace('_', ' ')}),
+    sessionColumn(),
+    ...CLIENT.slice(0, 3),
+    numberColumn('Age', 'znode_age_millis', duration, SECONDARY),
+    {...pathColumn('Znode', 'znode'), cell: row => znodeLink(row.znode, row.znode.replace(/^.+(.{15})$/, '…$1')), class: 'secondary'},
+  ], 'Neither this znode nor any of its children is ephemeral.');
+  return new Report(box, async (_, path) => {
+    let result = await get('diagnostics', {view: 'owner', path});
+    if (/\d{10}$/.test(path) && result.contenders[0]?.znode === path) {
+      result = await get('diagnostics', {view: 'owner', path: parentOf(path)});
+    }
+    return [gaps(result), table.show(result.contenders)];
+  });
+}
 
 export class SessionsView {
   constructor(box) {
-    this.all = new Table('Sessions', [sessionColumn(), ...CLIENT, ...ACTIVITY], NO_MATCH);
+    this.all = new Table('Sessions', [sessionColumn(), ...CLIENT, ...ACTIVITY, ...BACKLOG], NO_MATCH);
     this.local = new Table('Connections', [sessionColumn(), LOCAL_ADDRESS, ...CONNECTION], NO_MATCH);
     this.report = new Report(box, (filter, path) => path === '/' ? this.list(filter) : this.details(path.slice(1)), 'Id, user or address');
   }
@@ -76,17 +88,21 @@ export class SessionsView {
 
   async list(filter) {
     const {result, warning} = await queryEnsemble({view: 'sessions', filter});
-    if (result) {
-      return [gaps(result), this.all.show(result.sessions)];
-    }
     const {rows, total} = await get('sessions', {filter});
+    if (result) {
+      const connections = new Map(rows.map(row => [row.session, row]));
+      return [gaps(result), this.all.show(result.sessions.map(row => ({...connections.get(row.session), ...row})))];
+    }
     return [warning, gaps({missing: [], truncated: total > rows.length}), this.local.show(rows)];
   }
 
   async details(id) {
-    const {result: session, warning} = await queryEnsemble({view: 'session', id});
+    const {result: session, failure, warning} = await queryEnsemble({view: 'session', id});
     const wanted = session?.session ?? id;
     const connection = (await get('sessions', {filter: wanted})).rows.find(row => row.session === wanted);
+    if (failure && !connection) {
+      throw failure;
+    }
     const close = element('button', {class: 'danger', click: () => told(() => this.close(session))}, 'Close session…');
     return [
       session ? gaps(session) : warning,
@@ -115,6 +131,7 @@ export class SessionsView {
       return post('close-session', request);
     }, {danger: true, cancelable: false});
     if (closed) {
+      await this.report.refresh();
       notice(`Session ${id} is no longer served. Keep this page open until it has ended.`, true);
       await awaitEnd(session, request);
       await this.report.refresh();

@@ -6,14 +6,10 @@ import {Editor, highlight} from './editor.js';
 import {childOf, count, dateTime, parentOf, plural} from './format.js';
 import {HistoryView, undelete} from './history.js';
 import {sessionLink} from './links.js';
-import {gaps, isOperator} from './report.js';
 import {get, post} from './server.js';
-import {contenderTable} from './sessions.js';
+import {ownersReport} from './sessions.js';
 import {deleteSubtree, exportSubtree, importSubtree} from './subtree.js';
 import {bytesOf, editable, unpacked, written} from './values.js';
-
-/** The owners of more children are left to zkTool.sh, because the page would query them again and again. */
-const LOCK_CHILDREN_MAX = 1000;
 
 const change = (millis, zxid) => millis > 0 ? `${dateTime(millis)} · zxid ${zxid}` : `zxid ${zxid}`;
 
@@ -42,7 +38,6 @@ export class ZnodeView {
     this.appeared = appeared;
     this.visitor = {};
     this.run = 0;
-    this.contenders = contenderTable();
   }
 
   get dirty() {
@@ -61,7 +56,7 @@ export class ZnodeView {
     const tab = (name, label) => button(label, () => this.navigate(name, this.path), {'aria-pressed': String(name === view)});
     return element('div', {class: 'title'}, element('h2', {class: 'mono'}, this.path),
       element('div', {class: 'actions'},
-        element('div', {class: 'segments', role: 'group', 'aria-label': 'Znode views'}, tab('znodes', 'Data'), tab('history', 'History')),
+        element('div', {class: 'segments', role: 'group', 'aria-label': 'Znode views'}, tab('znodes', 'Data'), tab('owners', 'Lock'), tab('history', 'History')),
         actions));
   }
 
@@ -77,6 +72,15 @@ export class ZnodeView {
     const history = new HistoryView(path, this.visitor.writes ? (deleted, parameters) => this.undelete(deleted, parameters) : null);
     this.render(this.header('history'), history.box);
     await history.load();
+  }
+
+  /** The query reads the sessions of all members, so it runs only on request. */
+  async showOwners(path) {
+    this.close();
+    this.path = path;
+    const box = element('div', {id: 'lock', class: 'stack'});
+    this.render(this.header('owners'), box);
+    await ownersReport(box).show({path, filter: ''});
   }
 
   async show(path) {
@@ -117,7 +121,6 @@ export class ZnodeView {
     const text = element('pre', {tabindex: 0, 'aria-label': 'Value', class: 'ace-zookit', hidden: bytes.length === 0}, value.shown);
     const old = this.box.querySelector('h2')?.textContent === visible(path) && this.box.querySelector('pre.ace-zookit');
     const scrollTop = old ? old.scrollTop : 0;
-    this.lock = element('div', {id: 'lock', class: 'stack', hidden: true});
     this.render(
       this.header('znodes',
         writes && !znode.owner && button('New child', () => this.create(path)),
@@ -128,32 +131,12 @@ export class ZnodeView {
         element('p', {class: 'kind'}, `${value.kind}, ${plural(znode.bytes, 'byte')}` + (isWhole ? '' : `; showing the first ${count(bytes.length)}`)),
         writes && isWhole && button('Edit', () => this.edit(znode, bytes, value))),
       text,
-      this.lock,
       heading('Stat'),
       statList(znode),
       heading('ACL', writes && button('Edit ACL', async () => await editAcl(znode, this.visitor.user) && this.show(path))),
       aclTable(znode.acl));
     text.scrollTop = scrollTop;
-    await Promise.all([highlight(text, languageOf(value.kind)), this.showLock(znode)]);
-  }
-
-  /** Shows an operator the holders and waiters of the lock that this znode is, or waits for. */
-  async showLock(znode) {
-    const {lock} = this;
-    const isQueued = znode.owner && /\d{10}$/.test(znode.path);
-    let content = [];
-    try {
-      if ((isQueued || (znode.children > 0 && znode.children <= LOCK_CHILDREN_MAX)) && await isOperator()) {
-        // The contenders for a semaphore are one level further down.
-        const path = isQueued ? parentOf(znode.path.replace(/\/(?:leases|locks)(\/_c_[^/]*-lease-\d{10})$/, '$1')) : znode.path;
-        const result = await get('diagnostics', {view: 'owner', path});
-        content = result.contenders.length > 0 ? [...gaps(result), this.contenders.show(result.contenders)] : [];
-      }
-    } catch (failure) {
-      content = [element('p', {class: 'kind'}, failure.message)];
-    }
-    lock.hidden = content.length === 0;
-    lock.replaceChildren(heading('Owners and waiters'), ...content);
+    await highlight(text, languageOf(value.kind));
   }
 
   /** Reloads the znode if its stat has changed. An open editor is never replaced. */
@@ -177,7 +160,6 @@ export class ZnodeView {
       const {children, cversion, pzxid} = await get('znode', {path}).catch(() => znode);
       if (this.znode === znode && !this.editor) {
         this.box.querySelector('dl').replaceWith(statList(Object.assign(znode, {children, cversion, pzxid})));
-        await this.showLock(znode);
       }
     }
   }

@@ -215,6 +215,8 @@ class DiagnosticsIT {
             browser.click("#tab-watches", "");
             assertFits(browser, "#watches", "atch");
             browser.value("location.hash = '#/znodes/shop/job/'");
+            browser.awaitText("#znode h2", "/shop/job");
+            browser.click("#znode button", "Lock");
             assertFits(browser, "#lock", "holder");
 
             browser.click("#lock a", Long.toHexString(held.getSessionId()));

@@ -53,7 +53,7 @@ class OnlineCommandsIT {
             new Use("export /app FILE.2", 0, "exported"),
             new Use("recover /app/copy --at now --dry-run", 0, "Dry run on"),
             new Use("undelete --list", 0, "deletion"),
-            new Use("purge -n 100", 0, "left: snapshots"),
+            new Use("purge", 0, "left: snapshots"),
             new Use("reload --dry-run", 0, ""));
 
     private static final List<Use> ENSEMBLE = List.of(
@@ -141,8 +141,12 @@ class OnlineCommandsIT {
     @Test
     void theHeaderOfTheProductionConfigurationSetsUpAnEnsemble() throws Exception {
         String sample = Files.readString(HOME.resolve("conf/zoo_production.cfg"));
-        Files.writeString(directory.resolve("zoo.cfg"), sample);
-        shell(commands(sample, 1).replaceAll("HOSTS=.*", "HOSTS=localhost"), Map.of())
+
+        shell(
+                        commands(sample, 1)
+                                .replaceAll("HOSTS=.*", "HOSTS=localhost")
+                                .replace("/opt/zookit", HOME.toString()),
+                        Map.of())
                 .expect(0);
         List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
         List<String> lines = new ArrayList<>(List.of(
@@ -200,6 +204,8 @@ class OnlineCommandsIT {
                         "zookeeper.ssl.trustStore.location",
                                 directory.resolve("ca.crt").toString()));
         runAll(local, List.of(), application, true);
+        ToolRun.tool(directory, local, "check-config").expect(0, "a server would start with it");
+        ToolRun.tool(directory, local, "doctor", "etc-1/zoo.cfg").expect(0, "no problems found");
         ToolRun.tool(directory, local, "takeover", "--back").expect(0, "Nothing was changed");
     }
 

@@ -12,7 +12,6 @@ final class Contenders {
     /** The time within which the next waiter of a semaphore has created its lease. */
     private static final long HANDOVER_MILLIS = 5_000;
 
-    private static final Pattern SEQUENTIAL = Pattern.compile("[0-9]{10}$");
     private static final Pattern CONTENDER =
             Pattern.compile("(lock-|latch-|__r?lock__|__READ__|__WRIT__)[0-9]{10}$|^(read|write|candidate)-");
     private static final Pattern READER = Pattern.compile("^read-|(__rlock__|__READ__)[0-9]{10}$");
@@ -28,7 +27,8 @@ final class Contenders {
 
         /** Returns the sequence number, or an empty string. */
         String sequence() {
-            return matches(SEQUENTIAL) ? path.substring(path.length() - SEQUENCE_DIGITS) : "";
+            String end = path.substring(Math.max(0, path.length() - SEQUENCE_DIGITS));
+            return end.chars().allMatch(each -> each >= '0' && each <= '9') ? end : "";
         }
 
         boolean matches(Pattern pattern) {

@@ -27,20 +27,29 @@ final class OwnerReport {
         if (node == null) {
             return MemberQueries.failure("the znode does not exist");
         }
-        String leases = ZnodePath.child(path, "leases");
-        String locks = ZnodePath.child(path, "locks");
+        // The inner lock of a semaphore only orders its waiters.
+        String name = ZnodePath.name(path);
+        String top = (name.equals("locks") || name.equals("leases")) && isSemaphore(tree, ZnodePath.parent(path))
+                ? ZnodePath.parent(path)
+                : path;
+        String leases = ZnodePath.child(top, "leases");
+        String locks = ZnodePath.child(top, "locks");
         if (Stream.of(path, leases, locks)
                 .map(tree::find)
                 .anyMatch(each -> each != null && each.childCount() > CHILDREN_MAX)) {
             return MemberQueries.failure("the znode has more than " + CHILDREN_MAX + " children; specify one of them");
         }
-        List<Contenders.Node> leased = children(tree, leases);
+
         List<Contender> contenders;
         if (node.isEphemeral()) {
             contenders = List.of(new Contender(node(path, node), Contenders.Role.OWNER));
-        } else if (leased.stream().anyMatch(each -> each.name().contains("lease-"))) {
+        } else if (isSemaphore(tree, top)) {
             contenders = Contenders.ofSemaphore(
-                    leased, lastChildZxid(tree, leases), children(tree, locks), lastChildZxid(tree, locks), wallMillis);
+                    children(tree, leases),
+                    lastChildZxid(tree, leases),
+                    children(tree, locks),
+                    lastChildZxid(tree, locks),
+                    wallMillis);
         } else {
             contenders = Contenders.ofLock(children(tree, path));
         }
@@ -65,6 +74,13 @@ final class OwnerReport {
             }
         }
         return nodes;
+    }
+
+    private static boolean isSemaphore(DataTree tree, String path) {
+        Znode leases = tree.find(ZnodePath.child(path, "leases"));
+        return leases != null
+                && (leases.childCount() > CHILDREN_MAX
+                        || leases.childNames().stream().anyMatch(name -> name.contains("lease-")));
     }
 
     private static long lastChildZxid(DataTree tree, String path) {

@@ -149,7 +149,9 @@ final class DeletedZnodes {
 
     private List<String> notes() {
         Scope scope = new Scope(top, true, false);
-        long from = timeline.boundOf(Moment.ofTime(deletion.firstTime() - NEARBY_MILLIS));
+        long from = timeline.log()
+                .crossings(deletion.firstTime() - NEARBY_MILLIS, timeline.lastZxid(), 1)
+                .get(0);
         timeline.log().replay(scope, 0, deletion.lastZxid(), txn -> count(scope, txn, from));
         if (nearby == 0) {
             return List.of();

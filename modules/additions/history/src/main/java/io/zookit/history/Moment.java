@@ -87,8 +87,8 @@ public record Moment(long value, boolean isTime) {
     private static Instant time(String text, Instant now, ZoneId zone) {
         return text.equals("now")
                 ? now
-                : DurationText.parse(text.replaceAll("^-| ago$", ""))
-                        .map(now::minus)
+                : DurationText.millis(text.replaceAll("^-| ago$", ""))
+                        .map(now::minusMillis)
                         .orElseGet(() -> TimeText.parse(text, now, zone));
     }
 

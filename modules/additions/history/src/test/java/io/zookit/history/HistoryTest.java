@@ -652,6 +652,11 @@ final class HistoryTest {
         log.snapshot();
         log.set("/a", "mistake");
 
+        log.timeMillis += 3_600_000;
+        log.delete("/other");
+        assertEquals(
+                1, log.history().lastDeletion("/other", null, 1_000).deletion().znodes());
+
         Moment ambiguous = clockError > 0 ? late : early;
         for (History history : List.of(log.history(), log.history(null, LIMITS))) {
             String refusal = assertThrows(HistoryException.class, () -> history.read("/a", true, ambiguous))

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,35 +31,50 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
     private static final Endpoint DEFAULT = new Endpoint("localhost", 2181);
 
     /**
-     * Returns the target of the scripts' configuration file, or {@code localhost:2181} if its directory has none.
+     * Returns the target of the scripts' configuration file, or {@code localhost:2181} if there is none that this user can read.
      *
-     * @throws IllegalArgumentException if the file or its directory cannot be read
+     * @throws IllegalArgumentException if its directory does not exist, or the file names no client port
      */
-    public static ToolTarget ofScripts(Map<String, String> properties) {
-        return scriptsConfig(properties)
-                .flatMap(config -> of(config, properties))
-                .orElse(new ToolTarget(DEFAULT, List.of(DEFAULT), properties));
+    public static ToolTarget ofScripts(Map<String, String> properties, Consumer<String> warnings) {
+        Config config = scriptsConfig(properties, warnings).orElse(null);
+        if (config == null) {
+            return new ToolTarget(DEFAULT, List.of(DEFAULT), properties);
+        }
+        // Without a readable myid, the ports in the server lines still lead to the members.
+        return of(config, properties)
+                .or(() -> config.ensemble().members().keySet().stream()
+                        .flatMap(id -> of(config, id, properties).stream())
+                        .findFirst()
+                        .map(first -> new ToolTarget(first.members().get(0), first.members(), first.properties())))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        properties.get(CONFIG_PROPERTY) + " has no client port. Specify the ensemble with --server"));
     }
 
     /** Reads the scripts' configuration file, as {@link #ofScripts} does. */
-    public static Optional<Config> scriptsConfig(Map<String, String> properties) {
+    public static Optional<Config> scriptsConfig(Map<String, String> properties, Consumer<String> warnings) {
         String name = properties.get(CONFIG_PROPERTY);
         if (name == null) {
             return Optional.empty();
         }
         Path file = Path.of(name).toAbsolutePath();
+        Path directory = file.resolveSibling("");
         if (Files.isReadable(file)) {
             return Optional.of(Config.read(List.of(name), properties));
-        } else if (Files.notExists(file) && Files.isDirectory(file.resolveSibling(""))) {
-            return Optional.empty();
+        } else if (Files.notExists(directory) || Files.isRegularFile(directory)) {
+            throw new IllegalArgumentException(
+                    directory + " is not a directory. Correct --config, or specify the ensemble with --server");
+        } else if (!Files.notExists(file)) {
+            warnings.accept("Warning: " + name + " cannot be read, so the default address is used.");
         }
-        throw new IllegalArgumentException(
-                name + " cannot be read. Correct --config, or specify the ensemble with --server");
+        return Optional.empty();
     }
 
     /** Returns the target of a configuration, unless it has no client port. The TLS port is used if the properties enable TLS, or if there is no other. */
     public static Optional<ToolTarget> of(Config config, Map<String, String> properties) {
-        long id = config.serverId().orElse(0);
+        return of(config, config.serverId().orElse(0), properties);
+    }
+
+    private static Optional<ToolTarget> of(Config config, long id, Map<String, String> properties) {
         Ensemble.ClientAddress plain = config.clientAddress(id);
         Optional<Ensemble.Member> own =
                 Optional.ofNullable(config.ensemble().members().get(id));

@@ -22,7 +22,7 @@ import io.zookit.wire.MemberQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the components that run the commands, queries, jobs and reloads of operators. */
@@ -84,10 +84,9 @@ public final class Operators implements CommandHandler, AutoCloseable {
                 core.port::secure);
         administration = new Administration(inspection, facts);
 
-        IntPredicate retain = count -> {
-            boolean purged = core.snapshots.purge(count);
+        IntConsumer retain = count -> {
+            core.snapshots.purge(count);
             given.history().deleteOutdatedIndexes();
-            return purged;
         };
         purge = new PurgeJob(retain, parts.storage(), administration::takeSnapshotToReclaim);
         jobs = new MemberJobs(

@@ -7,7 +7,7 @@ import io.zookit.wire.MemberQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,17 +16,17 @@ import org.slf4j.LoggerFactory;
 public final class PurgeJob implements MemberJob {
     private static final Logger LOG = LoggerFactory.getLogger(PurgeJob.class);
 
-    private final IntPredicate retain;
+    private final IntConsumer retain;
     private final Storage storage;
     private final LongSupplier takeSnapshot;
 
     /**
      * Creates the job.
      *
-     * @param retain keeps a number of snapshots, deletes the older files, and returns false if purging is disabled
+     * @param retain keeps a number of snapshots, and deletes the older files
      * @param takeSnapshot takes a snapshot even if free space is low, and returns its zxid
      */
-    public PurgeJob(IntPredicate retain, Storage storage, LongSupplier takeSnapshot) {
+    public PurgeJob(IntConsumer retain, Storage storage, LongSupplier takeSnapshot) {
         this.retain = retain;
         this.storage = storage;
         this.takeSnapshot = takeSnapshot;
@@ -36,20 +36,20 @@ public final class PurgeJob implements MemberJob {
     public void run(MemberQuery query, Output output) {
         boolean reclaims = query.kind() == MemberQuery.Kind.RECLAIM;
         int retained = reclaims ? 1 : (int) Math.max(1, Math.min(Integer.MAX_VALUE, query.argument()));
-        boolean purged = retain.test(retained);
+        retain.accept(retained);
         long snapshotZxid = 0;
         if (reclaims) {
             // The first purge has made room for the snapshot.
             snapshotZxid = takeSnapshot.getAsLong();
-            purged = retain.test(retained);
+            retain.accept(retained);
         }
         List<String> remaining =
                 storage.snapshots().zxids().stream().map(Zxid::text).toList();
         long firstZxid = storage.log().firstZxid();
         LOG.info("Purged for an operator: snapshots {} and the log from {} remain", remaining, Zxid.text(firstZxid));
         Map<String, ?> result = Map.of(
-                "purged",
-                purged,
+                "configured_retention",
+                retained == MemberQuery.CONFIGURED_RETENTION,
                 "snapshots",
                 remaining,
                 "log_from",

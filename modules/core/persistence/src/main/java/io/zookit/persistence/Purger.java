@@ -106,13 +106,14 @@ public final class Purger {
         reportHistoryStart();
     }
 
-    /** Applies the policy on the calling thread. Returns false if it disables purging. */
-    public boolean purgeNow() {
+    /** Applies the policy on the calling thread.  */
+    public void purgeNow() {
         synchronized (purging) {
-            purge(true);
+            if (policy.snapshots() > 0) {
+                purge(true);
+            }
         }
         reportHistoryStart();
-        return policy.purges();
     }
 
     private void run(boolean afterSnapshot) {
@@ -122,7 +123,9 @@ public final class Purger {
                     verifier.retryCorrupt();
                     failing = false;
                 }
-                purge(afterSnapshot);
+                if (policy.purges()) {
+                    purge(afterSnapshot);
+                }
             }
             reportHistoryStart();
             failing = false;
@@ -137,7 +140,7 @@ public final class Purger {
     }
 
     private void purge(boolean afterSnapshot) {
-        if (!policy.purges() || suspended) {
+        if (suspended) {
             return;
         }
         // A repair may have replaced the storage, so the inventory is not kept.

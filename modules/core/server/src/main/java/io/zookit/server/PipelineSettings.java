@@ -120,15 +120,14 @@ final class PipelineSettings {
     /** By default, the history lasts at least as long as Apache ZooKeeper would wait between two purges. */
     private static RetentionPolicy retention(Config config) {
         int interval = config.autopurgePurgeIntervalHours();
-        if (interval <= 0) {
-            return RetentionPolicy.KEEP_ALL;
-        }
+
         long hours = config.number("history.retentionHours");
         return new RetentionPolicy(
                 config.autopurgeSnapRetainCount(),
                 TimeUnit.HOURS.toMillis(
                         config.entry("history.retentionHours").isPresent() ? hours : Math.max(hours, interval)),
-                config.number("history.maxBytes"));
+                config.number("history.maxBytes"),
+                interval <= 0);
     }
 
     private static ReaperPolicy sweep(Config config) {

@@ -21,7 +21,7 @@ public final class SessionFilter implements Predicate<String> {
     /** Creates a filter. An empty one matches everything. */
     public SessionFilter(String filter) {
         String text = filter.strip().toLowerCase(Locale.ROOT);
-        spellings.add(text);
+        spellings.add(text.matches("/.+/") ? text.substring(0, text.length() - 1) : text);
         // A short number is a port or a part of an id.
         if (text.matches("0x0[0-9a-f]{1,15}|0[0-9a-f]{15}|-?[0-9]{12,20}")) {
             addIds(text);

@@ -2,7 +2,6 @@ package io.zookit.wire;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,19 +14,19 @@ public final class DurationText {
 
     private DurationText() {}
 
-    /** Returns a duration with units, or empty for any other text. */
-    public static Optional<Duration> parse(String text) {
+    /** Returns the milliseconds of a duration with units, or empty for any other text. */
+    public static Optional<Long> millis(String text) {
         Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
-        Duration sum = Duration.ZERO;
+        long sum = 0;
         for (int parts = 0; parts < PARTS_MAX && part.find(); parts++) {
             long unit = unitMillis(part.group(2));
             if (unit == 0) {
                 break;
             }
-            sum = sum.plusMillis(new BigDecimal(part.group(1))
+            sum += new BigDecimal(part.group(1))
                     .multiply(BigDecimal.valueOf(unit))
                     .setScale(0, RoundingMode.CEILING)
-                    .longValue());
+                    .longValue();
             if (part.end() == text.length()) {
                 return Optional.of(sum);
             }
@@ -44,8 +43,8 @@ public final class DurationText {
         if (text.matches("[-+]?[0-9]{1,10}") && Long.parseLong(text) == (int) Long.parseLong(text)) {
             return Integer.parseInt(text);
         }
-        return parse(text)
-                .map(duration -> duration.plusMillis(999).toSeconds())
+        return millis(text)
+                .map(millis -> (millis + 999) / 1_000)
                 .filter(seconds -> seconds <= Integer.MAX_VALUE)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "'" + text + "' is not a duration, such as 30, 90s, 10min or 1h30m"))

@@ -1,6 +1,7 @@
 package io.zookit.launchers;
 
 import io.zookit.client.SecureSockets;
+import io.zookit.client.TlsOption;
 import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
 import io.zookit.status.ProbeException;
@@ -41,8 +42,10 @@ public final class ServerStatusMain {
                 + ". Client SSL: " + target.isSecure() + ".");
         String mode = null;
         try {
-            SSLSocketFactory tls = target.isSecure() ? sockets(target, ToolTarget.hasTlsSettings(properties)) : null;
-            mode = new SrvrResponse(new SocketNetwork(tls, TIMEOUT_MILLIS).request(server, "srvr")).mode();
+            SSLSocketFactory tls = target.isSecure() ? sockets(config, properties) : null;
+            SocketNetwork network = new SocketNetwork(
+                    tls, TIMEOUT_MILLIS, address -> target.server().host());
+            mode = new SrvrResponse(network.request(server, "srvr")).mode();
         } catch (ProbeException | IllegalArgumentException failure) {
             System.err.println("No response from " + server + ": " + failure.getMessage());
         }
@@ -50,17 +53,19 @@ public final class ServerStatusMain {
         System.exit(mode == null ? 1 : 0);
     }
 
-    private static SSLSocketFactory sockets(ToolTarget target, boolean usersSettings) {
+    private static SSLSocketFactory sockets(Config config, Map<String, String> properties) {
         Tools.require("io.zookit.client.SecureSockets", 1);
-        return Tls.sockets(target.properties(), usersSettings);
+        return Tls.sockets(config, properties);
     }
 
     /** Loaded only if the distribution has the client. */
     private static final class Tls {
-        static SSLSocketFactory sockets(Map<String, String> properties, boolean usersSettings) {
-            Map<String, String> all = new HashMap<>(properties);
-            if (!usersSettings) {
-                // The server's certificate need not name localhost.
+        static SSLSocketFactory sockets(Config config, Map<String, String> properties) {
+            Map<String, String> given = TlsOption.apply(properties, option -> System.getenv(option.variable()));
+            Map<String, String> all =
+                    new HashMap<>(ToolTarget.of(config, given).orElseThrow().properties());
+            if (!ToolTarget.hasTlsSettings(given)) {
+                // The server's certificate need not name its own address.
                 all.put("zookeeper.ssl.hostnameVerification", "false");
             }
             SecureSockets sockets = SecureSockets.of(all);

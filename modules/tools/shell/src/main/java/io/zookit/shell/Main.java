@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +138,7 @@ public final class Main {
         Deque<String> words = new ArrayDeque<>(arguments);
         ClientOptions options;
         try {
-            options = options(words, properties);
+            options = options(words, properties, err::println);
         } catch (CommandException wrong) {
             err.println(wrong.getMessage());
             return wrong.exitCode();
@@ -253,7 +254,8 @@ public final class Main {
     }
 
     /** Removes and parses the options that precede the command. */
-    private static ClientOptions options(Deque<String> words, Map<String, String> properties) {
+    private static ClientOptions options(
+            Deque<String> words, Map<String, String> properties, Consumer<String> warnings) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
         Map<String, String> files = new HashMap<>();
         String servers = properties.getOrDefault(ToolTarget.VARIABLE, "");
@@ -290,12 +292,13 @@ public final class Main {
         }
         Map<String, String> all = TlsOption.apply(
                 TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option()));
-        return named ? options.withServers(servers).withProperties(all) : withLocalServer(options, all);
+        return named ? options.withServers(servers).withProperties(all) : withLocalServer(options, all, warnings);
     }
 
-    private static ClientOptions withLocalServer(ClientOptions options, Map<String, String> properties) {
+    private static ClientOptions withLocalServer(
+            ClientOptions options, Map<String, String> properties, Consumer<String> warnings) {
         try {
-            ToolTarget local = ToolTarget.ofScripts(properties);
+            ToolTarget local = ToolTarget.ofScripts(properties, warnings);
             return options.withServers(local.server().toString()).withProperties(local.properties());
         } catch (IllegalArgumentException unreadable) {
             // ZooKeeper's shell needs no configuration.

@@ -81,7 +81,7 @@ public final class Main {
                 "--server", parsed.matchedPositionalValue(0, given.getOrDefault(ToolTarget.VARIABLE, "")));
         Map<String, String> properties = given;
         if (servers.isBlank()) {
-            ToolTarget local = ToolTarget.ofScripts(given);
+            ToolTarget local = ToolTarget.ofScripts(given, output::println);
             servers = local.allServers();
             properties = local.properties();
         }

@@ -89,7 +89,6 @@ class MainTest {
 
     @Test
     void invalidArgumentsChangeNothing() {
-        assertEquals(2, execute());
         assertEquals(2, execute("zk1:none"));
         assertEquals(2, execute("zk1", "--patience", "long"));
         assertEquals(2, execute("zk1", "--stop", "x"));

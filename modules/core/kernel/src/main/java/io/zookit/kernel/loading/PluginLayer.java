@@ -90,8 +90,9 @@ public final class PluginLayer {
             }
             String provided = directory.place() + ": module " + name + " is provided by the server. Remove "
                     + PluginDirectory.fileName(module);
-            // Plugins bundle the TLS library and expose none of its types, so a gateway can have its own copy.
-            if (isShared(name) && !name.equals("io.zookit.tls")) {
+            // Plugins bundle the TLS and SASL libraries and expose none of their types, so the tools can have their own
+            // copies.
+            if (isShared(name) && !name.equals("io.zookit.tls") && !name.equals("io.zookit.sasl")) {
                 faults.add(provided + ".");
             } else if (firstAutomatic().isPresent()) {
                 // An automatic module would read both copies.

@@ -221,13 +221,13 @@ public final class Snapshots implements AutoCloseable {
         purger.start(workers);
     }
 
-    /** Keeps a number of snapshots, or {@link MemberQuery#CONFIGURED_RETENTION}. Returns false if that disables purging. Thread-safe. */
-    public boolean purge(int retainedSnapshots) {
+    /** Keeps a number of snapshots, or {@link MemberQuery#CONFIGURED_RETENTION}. Thread-safe. */
+    public void purge(int retainedSnapshots) {
         if (retainedSnapshots == MemberQuery.CONFIGURED_RETENTION) {
-            return purger.purgeNow();
+            purger.purgeNow();
+        } else {
+            purger.purgeNow(retainedSnapshots);
         }
-        purger.purgeNow(retainedSnapshots);
-        return true;
     }
 
     /** Continues the snapshot in progress, or starts one if it is due. Called at the end of each cycle. */

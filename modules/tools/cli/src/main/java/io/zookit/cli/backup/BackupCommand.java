@@ -53,8 +53,8 @@ public final class BackupCommand extends ToolCommand {
         String servers = arguments.size() > 1 ? arguments.get(0) : null;
         String name = arguments.get(arguments.size() - 1);
         if (servers == null
-                && name.matches("[^/]*:[0-9]+(/.*)?")
-                && server.option().isEmpty()) {
+                && name.matches("[^/]*(,[^/]*|:[0-9]+)(/.*)?")
+                && server.named(context.properties()).isEmpty()) {
             throw invalid("Missing FILE. Use: backup --server " + name + " FILE");
         }
         Path file = Path.of(name);

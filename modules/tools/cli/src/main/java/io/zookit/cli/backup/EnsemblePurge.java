@@ -39,9 +39,9 @@ final class EnsemblePurge {
     int retain(List<Long> members, int snapshots) throws InterruptedException {
         return forEach(members, member -> {
             Fields remaining = run(member, new MemberQuery(MemberQuery.Kind.PURGE, snapshots));
-            if (snapshots == MemberQuery.CONFIGURED_RETENTION && !remaining.flag("purged")) {
+            if (snapshots == MemberQuery.CONFIGURED_RETENTION && !remaining.flag("configured_retention")) {
                 incomplete("Server " + member
-                        + " keeps all files, because autopurge.purgeInterval is 0 or it runs an earlier build."
+                        + " keeps all files, because it runs an earlier build."
                         + " Specify -n or --reclaim, which delete history.");
             }
             return remaining;

@@ -78,7 +78,7 @@ public final class PurgeCommand extends ToolCommand {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Without PLACE: confirm --reclaim for all members.")
+            description = "Without PLACE: confirm the deletion of the history of all members.")
     private boolean yes;
 
     @Mixin
@@ -102,7 +102,9 @@ public final class PurgeCommand extends ToolCommand {
             EnsemblePurge purge =
                     new EnsemblePurge((id, query) -> session.jobs().run(id, query, Long.MAX_VALUE), out(), quiet);
             List<Long> members = session.members(member);
-            if (reclaim && members.size() > 1 && !yes) {
+            boolean counted = commandLine().getParseResult().hasMatchedOption("-n");
+            // Without --server, an empty variable in a script may have left PLACE out.
+            if ((reclaim || (counted && credentials.option().isEmpty())) && members.size() > 1 && !yes) {
                 throw new ToolException(
                         "This would delete the history of all " + members.size()
                                 + " members, which undelete and recover need. Add --yes, or choose one with --member.",
@@ -110,11 +112,7 @@ public final class PurgeCommand extends ToolCommand {
             }
             return reclaim
                     ? purge.reclaim(members, () -> LogRollover.complete(connection))
-                    : purge.retain(
-                            members,
-                            commandLine().getParseResult().hasMatchedOption("-n")
-                                    ? count
-                                    : MemberQuery.CONFIGURED_RETENTION);
+                    : purge.retain(members, counted ? count : MemberQuery.CONFIGURED_RETENTION);
         }
     }
 

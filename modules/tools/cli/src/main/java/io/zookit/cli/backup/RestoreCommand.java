@@ -1,5 +1,6 @@
 package io.zookit.cli.backup;
 
+import io.zookit.backup.Connection;
 import io.zookit.backup.Restore;
 import io.zookit.backup.RestoreOptions;
 import io.zookit.backup.RestoreSummary;
@@ -93,7 +94,12 @@ public final class RestoreCommand extends ToolCommand {
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
-        Restore restore = new Restore(server.connection(servers, context.properties(), line), progress);
+        Connection connection = server.connection(servers, context.properties(), line);
+        if (servers == null && server.option().isEmpty()) {
+            line.getErr().println("Restoring to " + connection.servers() + ".");
+            line.getErr().flush();
+        }
+        Restore restore = new Restore(connection, progress);
         RestoreSummary summary;
         try (BackupFile source = BackupFile.toRead(file, context)) {
             summary = restore.run(source.path(), options);

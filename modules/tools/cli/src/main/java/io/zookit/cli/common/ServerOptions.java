@@ -6,6 +6,7 @@ import io.zookit.client.TokenFile;
 import io.zookit.config.ToolTarget;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
+import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,22 +66,26 @@ public final class ServerOptions extends TlsOptions {
         try {
             return named.isPresent()
                     ? connect(named.get(), properties(properties), line)
-                    : connect(ToolTarget.ofScripts(properties(properties)), line);
+                    : connect(ToolTarget.ofScripts(properties(properties), line.getErr()::println), line);
         } catch (IllegalArgumentException wrong) {
             throw new ParameterException(line, String.valueOf(wrong.getMessage()));
         }
     }
 
-    /** Returns the connection to a local server or, if it is down, to the members that its configuration lists. */
+    /** Returns the connection to a local server or, if that is not serving, to the members that its configuration lists. */
     public Connection connect(ToolTarget target, CommandLine line) {
-        boolean useMembers = target.members().size() > 1 && !accepts(target.server());
-        return connect(useMembers ? target.allServers() : target.server().toString(), target.properties(), line);
+        Connection own = connect(target.server().toString(), target.properties(), line);
+        return target.members().size() < 2 || serves(target.server(), own)
+                ? own
+                : connect(target.allServers(), target.properties(), line);
     }
 
-    private static boolean accepts(Endpoint server) {
+    private static boolean serves(Endpoint server, Connection connection) {
         try {
-            new SocketNetwork(null, EnsembleCommand.PROBE_MILLIS).connect(server);
-            return true;
+            return new SrvrResponse(new SocketNetwork(connection.secureSockets(), EnsembleCommand.PROBE_MILLIS)
+                                    .request(server, "srvr"))
+                            .mode()
+                    != null;
         } catch (ProbeException down) {
             return false;
         }

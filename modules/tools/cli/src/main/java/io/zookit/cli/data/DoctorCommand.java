@@ -10,7 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Runs the checks of {@code check-config}, with the output and the exit codes that scripts for earlier releases expect. */
+/** Runs the checks of {@code check-config}, with the last line and the exit codes that scripts for earlier releases expect. */
 @Command(name = "doctor", hidden = true, description = "Deprecated; use check-config.", mixinStandardHelpOptions = true)
 public final class DoctorCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The configuration file of the server.")

@@ -16,6 +16,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Zxid;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -78,7 +79,10 @@ public final class HistoryCommand extends HistoryQueryCommand {
         if (top == null) {
             throw new ToolException("Specify a PATH, or use --range.", ExitCodes.INVALID);
         }
-        Moment first = pastMoment(since);
+        Moment first = moment(since);
+        if (first != null) {
+            first.requirePast(Instant.now());
+        }
         Moment last = moment(until);
         Printer printer = new Printer(out);
         HistoryRange range = query(history -> {

@@ -125,6 +125,15 @@ final class HistoryOptions {
                         .isPresent();
     }
 
+    /** Returns whether {@code --data} names the configuration of a server that accepts writes. */
+    boolean namesConfiguration(ToolContext context) {
+        if (data == null) {
+            return false;
+        }
+        Config config = place(context).config();
+        return config.entry("config.file").isPresent() && !config.flag("shadow.enabled");
+    }
+
     /** Returns the data of the server on this machine, if there is any. */
     Optional<DataLocation> localData(ToolContext context) {
         try {

@@ -160,7 +160,10 @@ abstract class HistoryQueryCommand extends ToolCommand {
 
     final Connection connection() {
         if (connection == null) {
-            Optional<String> named = credentials.named(context().properties());
+            // The history of one ensemble must not be written to another because of an inherited variable.
+            Optional<String> named = source.namesConfiguration(context())
+                    ? credentials.option()
+                    : credentials.named(context().properties());
             if (named.filter(servers -> servers.contains("/")).isPresent()) {
                 throw new ToolException(
                         "--server takes no chroot, because the history has absolute paths. Put the chroot before PATH.",

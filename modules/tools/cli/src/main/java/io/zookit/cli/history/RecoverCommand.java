@@ -5,6 +5,7 @@ import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.history.DeletedSubtree;
+import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
@@ -13,6 +14,7 @@ import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,6 +30,8 @@ import picocli.CommandLine.Parameters;
         footer = "MOMENT is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class RecoverCommand extends LiveRestoreCommand {
+    private static final int CLOCK_SKEW_SECONDS_MAX = 60;
+
     @Parameters(paramLabel = "PATH", converter = Converters.Znode.class, description = "The root of the subtree.")
     private String path = "";
 
@@ -75,7 +79,7 @@ public final class RecoverCommand extends LiveRestoreCommand {
                     "Specify one of --at, --before and --deleted-since. --delete-newer excludes --deleted-since.",
                     ExitCodes.INVALID);
         }
-        Moment since = pastMoment(deletedSince);
+        Moment since = trusted(pastMoment(deletedSince));
         if (since != null) {
             return connected(session -> {
                 Optional<String> lag = historyLag(session, path, null);
@@ -84,8 +88,22 @@ public final class RecoverCommand extends LiveRestoreCommand {
             });
         }
         Moment mistake = pastMoment(before);
-        Moment moment = mistake == null ? pastMoment(at) : mistake.previous();
+        Moment moment = trusted(mistake == null ? pastMoment(at) : mistake.previous());
         return connected(session -> recover(session, moment, out));
+    }
+
+    /** Refuses a time while the leader's clock is ahead. The log then passes that time only once, but too early. */
+    private @Nullable Moment trusted(@Nullable Moment moment) {
+        if (moment != null && moment.isTime()) {
+            Instant last = Instant.ofEpochMilli(query(HistoryQueries::end).timeMillis());
+            if (last.isAfter(Instant.now().plusSeconds(CLOCK_SKEW_SECONDS_MAX))) {
+                throw new ToolException(
+                        "The last transaction is dated " + last
+                                + ", so the leader's clock or this machine's is wrong. Specify a zxid instead of a time.",
+                        ExitCodes.INVALID);
+            }
+        }
+        return moment;
     }
 
     private int recover(ZnodeSession session, @Nullable Moment moment, PrintWriter out) throws IOException {

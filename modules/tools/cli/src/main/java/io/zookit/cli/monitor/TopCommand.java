@@ -116,7 +116,7 @@ public final class TopCommand extends QueryCommand {
         if (serverOptions().hasCredentials(context().properties())) {
             return Optional.empty();
         }
-        Config config = ToolTarget.scriptsConfig(context().properties())
+        Config config = ToolTarget.scriptsConfig(context().properties(), this::inform)
                 .orElseGet(() -> Config.builder().build());
         String host = config.text("admin.serverAddress")
                 .filter(name -> !new Endpoint(name, 0).isWildcard())

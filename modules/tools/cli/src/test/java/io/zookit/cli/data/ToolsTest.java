@@ -374,7 +374,7 @@ final class ToolsTest {
     void withoutACommandThereIsHelp() {
         Run nothing = run();
         assertEquals(2, nothing.exitCode());
-        assertTrue(nothing.text().contains("convert"), nothing.text());
+        assertTrue(nothing.text().contains("--help"), nothing.text());
         assertEquals(2, run("convrt").exitCode());
     }
 }

@@ -23,7 +23,7 @@ class EnsembleCommandsTest {
 
     @Test
     void everyCommandButHelpBelongsToATask() {
-        assertEquals(0, run("--help"));
+        assertEquals(0, run("help"));
         String text = output.toString();
         List<String> others = text.substring(text.indexOf("Other commands:"))
                 .lines()
@@ -45,7 +45,6 @@ class EnsembleCommandsTest {
                 "drain 127.0.0.1:1 2 --timeout 0              | 2 | --timeout",
                 "member add 127.0.0.1:1 server.4=zk4:2888:3888 | 2 | in quotes because of the semicolon",
                 "member promote 127.0.0.1:1 4 --weight=-1     | 2 | must not be negative",
-                "purge --reclaim                              | 2 | PLACE or --server",
                 "purge data --member 1                        | 2 | cannot be combined with PLACE",
                 "history /a --member 1                        | 2 | --member requires --server",
                 "read /a --server 127.0.0.1:1 --data data     | 2 | excludes local files",

@@ -61,19 +61,20 @@ final class HistoryCommandsTest {
         log.write(new Txn.SetAcl("/app", Acl.READ_UNSAFE, 1));
         assertEquals(
                 List.of(
-                        "2030-03-17T17:46:40.030Z 0x100000003 session 0x12 setData /app (version 1, 7 bytes)",
+                        "2023-11-14T22:13:20.030Z 0x100000003 session 0x12 setData /app (version 1, 7 bytes)",
                         "    @@ -1,2 +1,2 @@",
                         "     a=1",
                         "    -b=2",
                         "    +b=3",
-                        "2030-03-17T17:46:40.040Z 0x100000004 session 0x12 setACL /app (version 1, 7 bytes)",
+                        "2023-11-14T22:13:20.040Z 0x100000004 session 0x12 setACL /app (version 1, 7 bytes)",
                         "    ACL -world:anyone:cdrwa",
                         "    ACL +world:anyone:r",
-                        "2 changes. History reaches from zxid 0x0 (2030-03-17T17:46:40.010Z) to zxid 0x100000004"
-                                + " (2030-03-17T17:46:40.040Z)."),
-                run(0, "history", "/app", "--since", "2030-03-17T17:46:40.030Z")
+                        "2 changes. History reaches from zxid 0x0 (2023-11-14T22:13:20.010Z) to zxid 0x100000004"
+                                + " (2023-11-14T22:13:20.040Z)."),
+                run(0, "history", "/app", "--since", "2023-11-14T22:13:20.030Z")
                         .lines()
                         .toList());
+        assertTrue(run(2, "history", "/app", "--since", "2999-01-01").contains("in the future"));
         assertTrue(run(0, "history", "/app", "--session", "0x13").startsWith("0 changes."));
     }
 

@@ -32,7 +32,7 @@ final class LogWriter implements AutoCloseable {
     private final Path directory;
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
     private long zxid = Zxid.of(1, 0);
-    private long timeMillis = 1_900_000_000_000L;
+    private long timeMillis = 1_700_000_000_000L;
 
     LogWriter(Path directory) {
         this.directory = directory;
