@@ -11,7 +11,7 @@ export class MetricsView {
       type: 'search', 'aria-label': 'Filter metrics', placeholder: 'Filter; also finds zeros', input: () => this.list(),
     });
     this.all = new Table('Metrics', [
-      textColumn('Name', 'name', {class: 'mono'}), numberColumn('Value', 'value', String), textColumn('Description', 'meaning', {class: 'wide kind'}),
+      textColumn('Name', 'name', {class: 'mono text'}), numberColumn('Value', 'value', String), textColumn('Description', 'meaning', {class: 'wide kind secondary'}),
     ], 'No metric matches.');
     this.last = {metrics: []};
     this.details = element('details', {toggle: () => told(() => this.load()), id: 'numbers'},

@@ -116,7 +116,7 @@ export class HistoryView {
     const {deletions, groups, more} = await get('deletions', {path: this.path, limit, grouped: true});
     const undo = deletion => this.restore && element('button', {click: () => told(() => this.restore(this.path, {deletion: deletion.lastZxid}))}, 'Undelete');
     const table = new Table('Recent deletions', [
-      textColumn('Time', 'time', {cell: deletion => dateTime(deletion.time)}),
+      textColumn('Time', 'time', {cell: deletion => dateTime(deletion.time), class: 'text'}),
       textColumn('Session', 'session', {class: 'mono secondary'}),
       textColumn('Root path', 'root', {class: 'mono text'}),
       numberColumn('Znodes', 'znodes'),

@@ -8,10 +8,12 @@ export const hashOf = (view, path = '') => `#/${view}${path.split('/').map(encod
 
 export const filterHash = (view, filter) => hashOf(view) + (filter ? `?${new URLSearchParams({filter})}` : '');
 
-export const sessionLink = id => id ? element('a', {href: hashOf('sessions', `/${id}`), class: 'mono'}, id) : NONE;
+/** In a narrow table, only the last digits are visible. */
+export const sessionLink = id => id
+  ? element('a', {href: hashOf('sessions', `/${id}`), class: 'mono id'}, element('span', {}, id.slice(0, -6)), id.slice(-6)) : NONE;
 
 export const znodeLink = (path, text = path) => path ? element('a', {href: hashOf('znodes', path), class: 'mono'}, text) : NONE;
 
-export const sessionColumn = (more = {}) => ({title: 'Session', value: row => row.session, cell: row => sessionLink(row.session), class: 'id', ...more});
+export const sessionColumn = (more = {}) => ({title: 'Session', value: row => row.session, cell: row => sessionLink(row.session), ...more});
 
 export const pathColumn = (title, field) => ({title, value: row => row[field], cell: row => znodeLink(row[field]), class: 'text'});

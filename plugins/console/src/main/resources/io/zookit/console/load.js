@@ -51,7 +51,7 @@ export function loadView(box) {
 }
 
 export function slowView(box) {
-  const member = numberColumn('Member', 'member', String);
+  const member = textColumn('Member', 'member');
   const requests = new Table('Slow requests', [
     textColumn('Time', 'time', {...SECONDARY, cell: row => dateTime(row.time)}),
     numberColumn('Member', 'member', String, SECONDARY),

@@ -64,7 +64,7 @@ export function ownersReport(box) {
     sessionColumn(),
     ...CLIENT.slice(0, 3),
     numberColumn('Age', 'znode_age_millis', duration, SECONDARY),
-    {...pathColumn('Znode', 'znode'), cell: row => znodeLink(row.znode, row.znode.replace(/^.+(.{15})$/, '…$1')), class: 'secondary'},
+    {...pathColumn('Znode', 'znode'), cell: row => znodeLink(row.znode, row.znode.replace(/^.+(.{10})$/, '…$1')), class: 'secondary'},
   ], 'Neither this znode nor any of its children is ephemeral.');
   return new Report(box, async (_, path) => {
     let result = await get('diagnostics', {view: 'owner', path});
