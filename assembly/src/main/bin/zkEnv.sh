@@ -38,13 +38,16 @@ if [ -z "${ZOOCFGDIR:-}" ]; then
   fi
 fi
 
-# An editor of Windows ends lines with CR LF, and the CR would end each value. Not read in a function, where declare would mean another thing.
-has_cr() {
-  LC_ALL=C grep -q $'\r$' "$1"
+# A Windows editor may add CR to each line and a byte-order mark to the first. The files are not read in a function, where declare would be local.
+is_windows_text() {
+  LC_ALL=C grep -qE $'\r$|^\xef\xbb\xbf' "$1"
+}
+as_unix_text() {
+  LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | tr -d '\r'
 }
 if [ -f "$ZOOCFGDIR/zookeeper-env.sh" ]; then
-  if has_cr "$ZOOCFGDIR/zookeeper-env.sh"; then
-    eval "$(tr -d '\r' < "$ZOOCFGDIR/zookeeper-env.sh")"
+  if is_windows_text "$ZOOCFGDIR/zookeeper-env.sh"; then
+    eval "$(as_unix_text "$ZOOCFGDIR/zookeeper-env.sh")"
   else
     . "$ZOOCFGDIR/zookeeper-env.sh"
   fi
@@ -58,8 +61,8 @@ case "${ZOOCFG:=zoo.cfg}" in
   *) ZOOCFG="$ZOOCFGDIR/$ZOOCFG" ;;
 esac
 if [ -f "$ZOOCFGDIR/java.env" ]; then
-  if has_cr "$ZOOCFGDIR/java.env"; then
-    eval "$(tr -d '\r' < "$ZOOCFGDIR/java.env")"
+  if is_windows_text "$ZOOCFGDIR/java.env"; then
+    eval "$(as_unix_text "$ZOOCFGDIR/java.env")"
   else
     . "$ZOOCFGDIR/java.env"
   fi
@@ -68,9 +71,11 @@ fi
 # Warns about the environment files beside the given configuration files that were not read. They may hold security settings, but they are programs,
 # so only those in the configuration directory are run.
 name_unread_environment() {
-  local file directory name
+  local file directory name previous=""
   for file; do
     case "$file" in */*) directory="${file%/*}" ;; *) directory=. ;; esac
+    [ "$directory" != "$previous" ] || continue
+    previous="$directory"
     for name in zookeeper-env.sh java.env; do
       if [ -f "$file" ] && [ -f "$directory/$name" ] && [ ! "$directory/$name" -ef "$ZOOCFGDIR/$name" ]; then
         echo "WARNING: $directory/$name is not read, so its settings, including those for security, have no effect." \

@@ -44,7 +44,9 @@ runs_other_configuration() {
   local file directory
   [ -z "${pid_file_given:-}" ] && [ -n "$ZOO_DATADIR" ] || return 1
   file="$(tr '\0' '\n' < "/proc/$1/cmdline" | tail -n 1)"
-  case "$file" in /*) ;; *) file="/proc/$1/cwd/$file" ;; esac
+  case "$file" in /*) ;; *[!0-9]* | "") file="/proc/$1/cwd/$file" ;; *) return 0 ;; esac
+  # No script starts a server with the arguments PORT DATADIR [TICKTIME].
+  [ ! -d "$file" ] || [ "$file" -ef "/proc/$1/cwd" ] || return 0
   [ -f "$file" ] && [ ! "$file" -ef "$ZOOCFG" ] || return 1
   directory="$(property dataDir "$file")"
   case "$directory" in "") return 1 ;; /*) ;; *) directory="/proc/$1/cwd/$directory" ;; esac
@@ -58,7 +60,7 @@ server_lives() {
   [ -f "$ZOOPIDFILE" ] && pid="$(cat "$ZOOPIDFILE")" && [ -n "$pid" ] && { kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; } || return 1
   if [ -r "/proc/$pid/cmdline" ]; then
     grep -qsx "Tgid:[[:space:]]*$pid" "/proc/$pid/status" && ! runs_other_configuration "$pid" || return 1
-    tr '\0' ' ' < "/proc/$pid/cmdline" | grep -qE 'io\.zookit\.|org\.apache\.zookeeper\.server\.' ||
+    tr '\0' ' ' < "/proc/$pid/cmdline" | grep -qE 'io\.zookit\.server\.Main|org\.apache\.zookeeper\.server\.' ||
       # Apache ZooKeeper may have been started through a wrapper class or an argument file.
       [ -n "$(find "/proc/$pid/fd" -lname '*/version-2/log.*' 2> /dev/null)" ]
   fi

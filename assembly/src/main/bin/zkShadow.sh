@@ -49,19 +49,26 @@ export ZOOCFG=zoo.cfg ZOO_LOG_DIR="$directory/logs"
 # The heap size becomes limits.heapBytes.
 member_properties() (
   SERVER_JVMFLAGS="$member_server_flags" JVMFLAGS="$member_flags"
-  ZOOBINDIR="$bin" ZOOCFGDIR="${member_directory:-/dev/null}" user_flags=() heap_megabytes=0
+  ZOOBINDIR="$bin" ZOOCFGDIR="${member_directory:-/dev/null}" user_flags=() all_user_flags=() heap_megabytes=0
   export ZOOBINDIR ZOOCFGDIR
   # shellcheck source=/dev/null
   . "$bin/zkEnv.sh" >&2
   read_flags "$SERVER_JVMFLAGS $JVMFLAGS"
   inspect_user_flags
   echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes > 0 ? heap_megabytes << 20 : 1024))"
-  printf '%s\n' "${user_flags[@]}" | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security|com\.sun\.net\.ssl)\.' |
+  # all_user_flags is split at every blank, so the options that contain one follow it.
+  {
+    printf '%s\n' "${all_user_flags[@]}" | tr -d "\"'"
+    printf '%s\n' "${user_flags[@]}" | grep '[[:space:]]'
+  } | grep -E '^-D(zookeeper|jute|readonlymode|znode|java\.security|com\.sun\.net\.ssl)\.' |
     sed "/[[:space:]]/s/.*/'&'/"
 )
 
 is_running() {
-  kill -0 "$(cat "$directory/data/zookeeper_server.pid" 2> /dev/null)" 2> /dev/null
+  local pid
+  pid="$(cat "$directory/data/zookeeper_server.pid" 2> /dev/null)" && kill -0 "$pid" 2> /dev/null || return 1
+  # After a crash or a reboot, another process may have that number.
+  [ ! -r "/proc/$pid/cmdline" ] || [ "$(tr '\0' '\n' < "/proc/$pid/cmdline" | tail -n 1)" -ef "$directory/zoo.cfg" ]
 }
 
 configure() {

@@ -20,10 +20,12 @@ if [ $# -eq 0 ]; then
 elif [ "$*" = "help takeover" ]; then
   set -- takeover --help
 fi
+configurations=()
 for argument; do
   # A location of data has the form STORAGE:FILE.
-  case "$argument" in *.cfg | *.conf | *.properties) [ "$1" = shadow ] || name_unread_environment "${argument#*:}" ;; esac
+  case "$argument" in *.cfg | *.conf | *.properties) configurations+=("${argument#*:}") ;; esac
 done
+[ "$1" = shadow ] || name_unread_environment "${configurations[@]}"
 java_command=("$JAVA")
 # Java prints its warnings on standard output, which may carry a backup.
 [ "$1" != backup ] || java_command+=("-Xlog:all=off:stdout" "-Xlog:all=warning:stderr" "-XX:+DisplayVMOutputToStderr")

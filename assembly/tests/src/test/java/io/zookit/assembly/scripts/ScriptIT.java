@@ -26,6 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verbs of zkServer.sh, the environment it reads, and its exit codes. */
 class ScriptIT {
@@ -83,6 +85,23 @@ class ScriptIT {
         assertRun(0, "STARTED", "start", configuration);
         assertRun(0, "STOPPED", "stop", configuration);
         assertTrue(ProcessHandle.current().isAlive());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"io.zookit.cli.Main status", "org.apache.zookeeper.server.ZooKeeperServerMain 2181 /"})
+    void stopSparesAnotherProgramThatHasTheRecordedPid(String arguments) throws Exception {
+        String configuration = configure(directory).toString();
+        Process other = new ProcessBuilder(("bash -c read " + arguments).split(" ")).start();
+        try {
+            Files.createDirectories(pidFiles.get(0).getParent());
+            Files.writeString(pidFiles.get(0), Long.toString(other.pid()));
+
+            assertRun(0, "STOPPED", "stop", configuration);
+
+            assertTrue(alive(other.pid()));
+        } finally {
+            other.destroy();
+        }
     }
 
     @Test

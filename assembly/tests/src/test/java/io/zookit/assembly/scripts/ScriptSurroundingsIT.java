@@ -114,7 +114,7 @@ class ScriptSurroundingsIT {
                 "server.2=127.0.0.1:2889:3889;127.0.0.1:9\r");
         Files.writeString(directory.resolve("myid"), "2\r\n");
         Files.writeString(
-                directory.resolve("java.env"), "# for Java\r\n\r\nexport ZOO_LOG_DIR=" + directory + "/logs\r\n");
+                directory.resolve("java.env"), "\uFEFFexport ZOO_LOG_DIR=" + directory + "/logs\r\n\r\n# for Java\r\n");
         List<String> script = List.of(distribution.script().toString(), "--config", directory.toString());
         List<String> status = new ArrayList<>(script);
         status.add("status");

@@ -161,6 +161,7 @@ class DiagnosticsIT {
         }
         ensemble.run("grep -rh operation=readHistory $ZOO_LOG_DIR", 3).expect(0, "znode=/shop/lost");
         ensemble.shell("zkTool.sh purge --server $SERVERS --reclaim").expect(2, "Add --yes");
+        ensemble.shell("ZK_SERVER=$SERVERS zkTool.sh purge -n 5").expect(2, "Add --yes");
         run("zkTool.sh purge --server $SERVERS").expect(0, "server 1 left", "server 2 left", "server 3 left");
     }
 
@@ -177,6 +178,14 @@ class DiagnosticsIT {
         run(undelete + "$SERVERS").expect(0, "Reading the history in ");
         ensemble.shell(undelete + "127.0.0.1:" + Ports.free()).expect(3, "add --data");
         ensemble.shell(operator + "purge --server $SERVERS").expect(3, "bypasses all ACLs");
+    }
+
+    @Test
+    void theOperatorsCertificateIsNoServerSetting() throws Exception {
+        String text =
+                run("zkTool.sh --config $CONFIG_DIR check-config --config-only").text();
+
+        assertFalse(text.contains("-Dzookeeper.ssl."), text);
     }
 
     @Test

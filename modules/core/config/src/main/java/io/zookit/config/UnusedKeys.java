@@ -72,12 +72,14 @@ final class UnusedKeys {
         if (names.contains(unprefixed)) {
             question = " Here it is written " + unprefixed + ".";
         }
-        ConfigEntry reported =
-                NearestName.of(entry.key(), names).map(entry::misspelt).orElse(entry);
+        Optional<String> nearest = NearestName.of(entry.key(), names);
+        ConfigEntry reported = nearest.map(entry::misspelt).orElse(entry);
         // A client in the same process may read such a property.
         boolean isForClient =
                 entry.origin() instanceof Origin.SystemProperty && entry.key().equals("ssl.keyStore.keyLocation");
-        if (STORE.matcher(entry.key()).matches() && !entry.value().isEmpty() && !isForClient) {
+        if (STORE.matcher(entry.key() + " " + nearest.orElse("")).matches()
+                && !entry.value().isEmpty()
+                && !isForClient) {
             return Problem.error(
                     reported,
                     "unknown key for a key store or trust store."

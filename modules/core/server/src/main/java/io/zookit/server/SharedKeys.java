@@ -7,6 +7,7 @@ import io.zookit.session.SessionPasswords;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -19,6 +20,8 @@ final class SharedKeys {
             "reconfigEnabled",
             "skipACL");
 
+    private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
+
     private SharedKeys() {}
 
     /** Returns the values that this server uses and accepts. A secret appears only as a fingerprint. */
@@ -29,6 +32,10 @@ final class SharedKeys {
         Map<String, List<String>> values = new HashMap<>();
         SWITCHES.forEach(key -> values.put(key, List.of(Boolean.toString(config.flag(key)))));
         values.put("jute.maxbuffer", List.of(Integer.toString(config.juteMaxBufferBytes())));
+        String algorithm = config.text("auth.digest.algorithm")
+                .or(() -> config.text(DIGEST_ALGORITHM))
+                .orElse("");
+        values.put(DIGEST_ALGORITHM, List.of(algorithm.toUpperCase(Locale.ROOT).replace("-", "")));
         values.put("enforce.auth.schemes", set(config.requiredAuthSchemes()));
         values.put("plugin.authorization", set(plugins.authorizers().keySet()));
         values.put("session.secretFile", passwords.fingerprints());

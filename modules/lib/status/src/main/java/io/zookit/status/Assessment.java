@@ -303,7 +303,7 @@ final class Assessment {
         String assumed = config == null ? ", assuming that all members are listed." : ".";
         if (health == Health.UNKNOWN) {
             return observations.stream().anyMatch(Observation::responded)
-                    ? "Too few members could be queried. Specify the addresses of all members."
+                    ? "Too few members could be queried. Provide credentials that may read /zookeeper/config, or specify the addresses of all members."
                     : "No server responded.";
         }
         if (tolerance.isEmpty()) {

@@ -162,7 +162,10 @@ public final class Main implements ToolContext {
                 properties.put(name, value);
             }
         }
-        Main main = new Main(TlsOption.apply(properties, option -> System.getenv(option.variable())));
+        for (TlsOption option : TlsOption.values()) {
+            properties.put(option.variable(), System.getenv().getOrDefault(option.variable(), ""));
+        }
+        Main main = new Main(properties);
         System.exit(
                 main.commandLine(commandsFor(args.length == 0 ? "" : args[0])).execute(args));
     }
@@ -279,11 +282,17 @@ public final class Main implements ToolContext {
 
     @Override
     public Map<String, String> properties() {
-        Map<String, String> all = new HashMap<>(tls.properties(properties));
+        Map<String, String> all =
+                new HashMap<>(tls.properties(TlsOption.apply(properties, option -> properties.get(option.variable()))));
         if (servers != null) {
             all.put(ToolTarget.VARIABLE, servers);
         }
         return all;
+    }
+
+    @Override
+    public Map<String, String> serverProperties() {
+        return properties;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.zookit.client.SecureSockets;
 import io.zookit.client.TlsOption;
 import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
+import io.zookit.model.Escapes;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.SrvrResponse;
@@ -45,7 +46,12 @@ public final class ServerStatusMain {
             SSLSocketFactory tls = target.isSecure() ? sockets(config, properties) : null;
             SocketNetwork network = new SocketNetwork(
                     tls, TIMEOUT_MILLIS, address -> target.server().host());
-            mode = new SrvrResponse(network.request(server, "srvr")).mode();
+            SrvrResponse response = new SrvrResponse(network.request(server, "srvr"));
+            mode = response.mode();
+            if (mode == null) {
+                System.err.println("The server is running, and responds: "
+                        + Escapes.controls(response.text().strip()));
+            }
         } catch (ProbeException | IllegalArgumentException failure) {
             System.err.println("No response from " + server + ": " + failure.getMessage());
         }

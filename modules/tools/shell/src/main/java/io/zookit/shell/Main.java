@@ -302,6 +302,7 @@ public final class Main {
             return options.withServers(local.server().toString()).withProperties(local.properties());
         } catch (IllegalArgumentException unreadable) {
             // ZooKeeper's shell needs no configuration.
+            warnings.accept("Warning: " + unreadable.getMessage() + ". The default address is used.");
             return options.withProperties(properties);
         }
     }

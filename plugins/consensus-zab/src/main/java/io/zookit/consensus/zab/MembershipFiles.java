@@ -64,6 +64,10 @@ final class MembershipFiles {
      *     static file
      */
     void write(Membership membership, boolean ownClientPort) {
+        if (!Files.isWritable(file.toAbsolutePath().resolveSibling(""))) {
+            LOG.info("The directory of {} is read-only, so the ensemble membership is stored only with the data", file);
+            return;
+        }
         try {
             Path dynamic = file.resolveSibling(file.getFileName() + DYNAMIC + Long.toHexString(membership.version()));
             replace(dynamic, withoutVersion(membership.text()));
@@ -80,8 +84,7 @@ final class MembershipFiles {
         } catch (IOException e) {
             LOG.warn(
                     "Cannot write the ensemble membership next to {}: {}. This server uses its stored"
-                            + " membership, and the file is out of date. Give the server write access to the"
-                            + " directory",
+                            + " membership, and the file is out of date",
                     file,
                     e.toString());
         }

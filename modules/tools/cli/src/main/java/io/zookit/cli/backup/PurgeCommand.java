@@ -104,10 +104,10 @@ public final class PurgeCommand extends ToolCommand {
             List<Long> members = session.members(member);
             boolean counted = commandLine().getParseResult().hasMatchedOption("-n");
             // Without --server, an empty variable in a script may have left PLACE out.
-            if ((reclaim || (counted && credentials.option().isEmpty())) && members.size() > 1 && !yes) {
+            boolean implicit = credentials.option().isEmpty() && member == null;
+            if (!yes && (implicit ? reclaim || counted : reclaim && members.size() > 1)) {
                 throw new ToolException(
-                        "This would delete the history of all " + members.size()
-                                + " members, which undelete and recover need. Add --yes, or choose one with --member.",
+                        "This would delete the history of every server, which undelete and recover need. Add --yes, or choose one with --member.",
                         ExitCodes.INVALID);
             }
             return reclaim

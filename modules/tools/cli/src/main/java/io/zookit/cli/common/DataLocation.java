@@ -49,10 +49,11 @@ public record DataLocation(String text, Config config) {
     public static DataLocation parse(String text, ToolContext context) {
         Matcher form = FORM.matcher(ofDirectories(text));
         if (!form.matches() || hasRoot(form.group())) {
-            return new DataLocation(text, Config.read(List.of(text), context.properties()));
+            return new DataLocation(text, Config.read(List.of(text), context.serverProperties()));
         }
         if (form.group(3) == null && Files.isRegularFile(Path.of(form.group(2)))) {
-            DataLocation configured = new DataLocation(text, Config.read(List.of(form.group(2)), context.properties()));
+            DataLocation configured =
+                    new DataLocation(text, Config.read(List.of(form.group(2)), context.serverProperties()));
             return configured.storage().equals(form.group(1))
                     ? configured
                     : configured.withStorage(text, form.group(1));

@@ -11,6 +11,11 @@ public interface ToolContext {
     /** Returns the system properties, and those of the TLS options before the command. */
     Map<String, String> properties();
 
+    /** Returns the system properties for reading a server's configuration. They lack the tool's own certificate. */
+    default Map<String, String> serverProperties() {
+        return properties();
+    }
+
     /** Returns the plugin source, determined the same way as in the server. */
     PluginSource pluginSource();
 

@@ -80,7 +80,7 @@ public final class CheckConfigCommand extends ToolCommand {
         if (file.isEmpty()) {
             file = context.properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg");
         }
-        Config config = Config.read(List.of(file), context.properties());
+        Config config = Config.read(List.of(file), context.serverProperties());
         if (oldBuild == null && !configOnly && Files.exists(config.dataDir())) {
             // The data does not record which build wrote it. Scripts parse the standard output.
             err().println(

@@ -113,7 +113,7 @@ public final class ShadowCommand {
 
         @Override
         public Integer call() throws IOException {
-            Config shadow = directory().read(context().properties());
+            Config shadow = directory().read(context().serverProperties());
             ShadowRecord record = ShadowRecord.read(shadow.dataDir());
             ShadowReport report = new ShadowReport(
                     record, Surroundings.ofMachine("tool").clock().wallMillis());

@@ -19,7 +19,7 @@ public final class DoctorCommand extends ToolCommand {
     @Override
     public Integer call() {
         DataLocation place =
-                new DataLocation(file, Config.read(List.of(file), context().properties()));
+                new DataLocation(file, Config.read(List.of(file), context().serverProperties()));
         ServerCheck check = ServerCheck.onThisMachine(place, true, context());
         check.problems().forEach(problem -> out().println(
                         (problem.severity() == Problem.Severity.ERROR ? "FOUND" : problem.severity()) + " "
