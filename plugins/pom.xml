@@ -158,6 +158,7 @@
             <modules>
                 <module>storage-encrypted</module>
                 <module>auth-jwt</module>
+                <module>authorization-file</module>
                 <module>example-auth-token</module>
             </modules>
         </profile>

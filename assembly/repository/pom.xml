@@ -36,6 +36,19 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-authorization-file</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-storage-encrypted</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
@@ -220,16 +233,26 @@
                                     </filterset>
                                 </copy>
 
+                                <!-- The optional plugins with their libraries, for zkAssemble.sh and zkTool.sh plugin install. -->
+                                <property name="optional" location="${project.build.directory}/optional-plugins"/>
+                                <delete dir="${optional}"/>
+                                <copy todir="${optional}">
+                                    <fileset dir="${source}/plugins" includes="auth-jwt/target/plugin/*,authorization-file/target/plugin/*,storage-encrypted/target/plugin/*,transport-selector/target/plugin/*"/>
+                                    <regexpmapper from="^([^/]+)/target/plugin/(.+)$" to="\1/\2" handledirsep="yes"/>
+                                </copy>
+
                                 <property name="archive" location="${source}/assembly/target/zookit-${project.version}-repository"/>
                                 <delete file="${archive}.tar.gz"/>
                                 <delete file="${archive}.zip"/>
                                 <tar destfile="${archive}.tar.gz" compression="gzip" longfile="posix">
                                     <tarfileset dir="${repository.directory}" prefix="zookit-${project.version}/repository"/>
                                     <tarfileset dir="${examples}" prefix="zookit-${project.version}/examples"/>
+                                    <tarfileset dir="${optional}" prefix="zookit-${project.version}/optional-plugins"/>
                                 </tar>
                                 <zip destfile="${archive}.zip" compress="false">
                                     <zipfileset dir="${repository.directory}" prefix="zookit-${project.version}/repository"/>
                                     <zipfileset dir="${examples}" prefix="zookit-${project.version}/examples"/>
+                                    <zipfileset dir="${optional}" prefix="zookit-${project.version}/optional-plugins"/>
                                 </zip>
                             </target>
                         </configuration>

@@ -334,6 +334,11 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
+                <artifactId>zookit-authorization-file</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
                 <artifactId>zookit-transport-selector</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -7,9 +7,9 @@
 #   --runtime      adds a Java runtime for this operating system and processor, built by jlink from the JDK in JAVA_HOME or the PATH
 #
 # LIST has one plugin directory name per line, such as storage-mapdb; # starts a comment. In a line of the form group:artifact:version, the
-# artifact is the name. A line such as -history omits a part; optional-parts.txt lists the parts and their files. Plugins come from plugins/
-# of this distribution or from the directories after TARGET, such as mine/storage-journal. TARGET must not exist. TARGET.tar.gz is written
-# beside it, and TARGET.zip if zip is installed. A failed run leaves nothing behind.
+# artifact is the name. A line such as -history omits a part; optional-parts.txt lists the parts and their files. Plugins come from the
+# directories after TARGET, such as mine/storage-journal, or from plugins/ or optional-plugins/ of this distribution. TARGET must not exist.
+# TARGET.tar.gz is written beside it, and TARGET.zip if zip is installed. A failed run leaves nothing behind.
 #
 # Exit codes: 0 success, 1 failure, 2 invalid invocation or list.
 
@@ -25,14 +25,31 @@ set -euo pipefail
 script="$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")"
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 home="$(dirname "$ZOOBINDIR")"
-set +u
-. "$ZOOBINDIR/zkEnv.sh"
-set -u
 
 refuse() {
   echo "$1" >&2
   exit 2
 }
+
+with_runtime=no
+operands=()
+while [ $# -gt 0 ]; do
+  case "$1" in
+    --runtime) with_runtime=yes ;;
+    --config)
+      [ -d "${2:-}" ] || refuse "--config ${2:-}: expected a directory"
+      ZOOCFGDIR="$2"
+      shift
+      ;;
+    --*) refuse "Unknown option $1. See $0 --help" ;;
+    *) operands+=("$1") ;;
+  esac
+  shift
+done
+set +u
+set -- "${operands[@]}"
+. "$ZOOBINDIR/zkEnv.sh"
+set -u
 
 # The directory of jdeps and jlink: those of JAVA_HOME, else those beside the java on the PATH.
 jdk_tools() {
@@ -67,10 +84,7 @@ jdk_modules() (
   "$tools/java" --list-modules | sed 's/@.*//' | grep -Fx -e "$required" -e "$used" | paste -s -d , -
 )
 
-with_runtime=no
-if [ "${1:-}" = "--runtime" ]; then
-  with_runtime=yes
-  shift
+if [ "$with_runtime" = yes ]; then
   tools="$(jdk_tools)"
   [ -n "$tools" ] || refuse "--runtime needs jdeps and jlink: set JAVA_HOME to a JDK 17 or later"
 fi
@@ -87,7 +101,7 @@ shift 2
 source_of() {
   local name="$1" directory
   shift
-  for directory in "$@" "$home/plugins/$name"; do
+  for directory in "$@" "$home/plugins/$name" "$home/optional-plugins/$name"; do
     if [ "$(basename "$directory")" = "$name" ] && compgen -G "$directory/*.jar" > /dev/null; then
       echo "$directory"
       return
@@ -110,6 +124,33 @@ omit() {
     for file in "$work"/$pattern; do
       rm -rf "$file"
     done
+  done
+}
+
+# Copies a NOTICE without the paragraphs whose jars the new distribution lacks, and adds one for each jar that it does not name.
+# Such a paragraph begins with "NAME (PATTERN.jar, ...)".
+print_notice() {
+  local line previous="" keep=yes listed=" " patterns pattern jar heading='^[^ ].*\(([^()]*\.jar)\)'
+  local jars=("$work"/lib/*.jar "$work"/plugins/*/*.jar)
+  while IFS= read -r line; do
+    [ -n "$previous" ] || keep=yes
+    if [ -z "$previous" ] && [[ "$line" =~ $heading ]]; then
+      keep=no
+      IFS=', ' read -r -a patterns <<< "${BASH_REMATCH[1]}"
+      for pattern in "${patterns[@]}"; do
+        for jar in "${jars[@]##*/}"; do
+          # shellcheck disable=SC2053
+          [[ "$jar" != $pattern ]] || keep=yes listed+="$jar "
+        done
+      done
+    fi
+    [ "$keep" = no ] || printf '%s\n' "$line"
+    previous="$line"
+  done
+  for jar in "${jars[@]}"; do
+    if [[ "${jar##*/}" != zookit-* && "$listed" != *" ${jar##*/} "* ]]; then
+      printf '\nAdded to this distribution (%s)\n  %s is under the license of its authors, not under those above.\n' "${jar##*/}" "${jar#"$work"/}"
+    fi
   done
 }
 
@@ -136,7 +177,7 @@ while IFS= read -r line || [ -n "$line" ]; do
   esac
   case " ${names[*]-} " in *" $name "*) refuse "$list:$number: $name is listed twice: remove one" ;; esac
   source="$(source_of "$name" "$@")"
-  [ -n "$source" ] || refuse "$list:$number: there is no plugin $name: correct the name (available: $(ls "$home/plugins" | tr '\n' ' ')), or pass its directory after the target argument"
+  [ -n "$source" ] || refuse "$list:$number: there is no plugin $name: correct the name (available: $(ls "$home/plugins" | tr '\n' ' ')), unpack the repository archive for an optional plugin, or pass its directory after the target argument"
   names+=("$name")
   sources+=("$source")
 done < "$list"
@@ -174,7 +215,10 @@ cp -R "$ZOOCFGDIR/." "$work/conf"
 if [ "$with_runtime" = yes ]; then
   # What no class names: JMX as zkServer.sh switches it on, the curves of TLS, and jcmd, for a look at a live server.
   modules="$(jdk_modules "$work"),jdk.management.agent,jdk.crypto.ec,jdk.jcmd"
-  "$tools/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --compress 2 --output "$work/runtime"
+  # --strip-debug also strips native libraries, with objcopy.
+  strip=--strip-debug
+  type -p objcopy > /dev/null || strip=--strip-java-debug-attributes
+  "$tools/jlink" --add-modules "$modules" "$strip" --no-header-files --no-man-pages --compress 2 --output "$work/runtime"
   # The classes every Java starts with, in the form in which they are mapped and not read; a JDK comes with them, jlink leaves them out.
   "$work/runtime/bin/java" -Xshare:dump > /dev/null
 fi
@@ -187,11 +231,9 @@ ZOOCFGDIR="$work/conf" ZOOLIBDIR="$work/lib" ZOOPLUGINDIR="$work/plugins" ZOO_LO
   || refuse "$list and $ZOOCFGDIR/$configuration do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR"
 rm -rf "$work/logs"
 omit "$omitted"
+[ ! -e "$home/NOTICE" ] || print_notice < "$home/NOTICE" > "$work/NOTICE"
 
 mv "$work" "$target"
-if [ "$with_runtime" = yes ]; then
-  "$target/bin/zkArchive.sh" --config "$target/conf" || echo "no CDS archive was created, so $target will start more slowly" >&2
-fi
 parent="$(dirname "$target")"
 tar -C "$parent" -czf "$target.tar.gz" "$(basename "$target")"
 # zip would add to an archive of an earlier distribution, which then kept plugins that are in the list no more.

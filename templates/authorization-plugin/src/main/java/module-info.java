@@ -1,4 +1,4 @@
-/** A third-party authorization plugin that reads its rules from a file. */
+/** A third-party authorization plugin that gives each user a subtree. */
 module com.example.zookit.paths {
     requires io.zookit.spi;
 

@@ -52,6 +52,7 @@ class AssembleIT {
         try (ZipOutputStream earlier = new ZipOutputStream(Files.newOutputStream(archive))) {
             earlier.putNextEntry(new ZipEntry(removed));
         }
+        Files.move(own.resolve(Distribution.list(own).get(0).getFileName()), own.resolve("own-library.jar"));
         try (Running run = assemble(minimal, String.join("\n", settings), selector, own)) {
             assertEquals(0, run.exitCode(), run.text());
         }
@@ -68,6 +69,10 @@ class AssembleIT {
                 Distribution.list(made.plugins()).stream()
                         .map(plugin -> plugin.getFileName().toString())
                         .toList());
+        String notice = Files.readString(made.directory().resolve("NOTICE"));
+        assertTrue(
+                notice.contains("LMAX Disruptor") && notice.contains("plugins/storage-memory/own-library.jar"), notice);
+        assertFalse(notice.contains("Netty") || notice.contains("Ajax.org") || notice.contains("jline-*"), notice);
         long size = Files.size(directory.resolve("made.tar.gz"));
         assertTrue(size < MINIMAL_BYTES_MAX, () -> "the minimal distribution has grown to " + size + " bytes");
         assertEquals(
@@ -157,9 +162,9 @@ class AssembleIT {
         Files.writeString(conf.resolve("zoo.cfg"), "dataDir=" + directory + "\nclientPort=2181\n" + configuration);
         List<String> command = new ArrayList<>(List.of(
                 Distribution.built().directory().resolve("bin/zkAssemble.sh").toString(),
+                list.toString(),
                 "--config",
                 conf.toString(),
-                list.toString(),
                 directory.resolve("made").toString()));
         for (Path plugin : plugins) {
             command.add(plugin.toString());

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Generates and builds the authorization template, and checks its policy on the routes outside the client protocol. */
+/** Installs authorization-file, and checks its policy on the routes outside the client protocol. */
 @Timeout(600)
 class AuthorizationIT {
     private static final HttpClient HTTP =
@@ -51,15 +51,10 @@ class AuthorizationIT {
     Path directory = Path.of("");
 
     @BeforeAll
-    static void installTheTemplate() throws Exception {
+    static void installThePlugin() throws Exception {
         kit = Distribution.built().copyTo(shared.resolve("kit"));
-        tool("", "plugin", "new", "authorization", "teams").expect(0);
-        String built =
-                Maven.withOurs(shared.resolve("repository")).run(0, shared.resolve("authorization-teams"), "verify");
-        for (String test : List.of("TeamsAuthorizerTest", "PackagingIT", "ServedIT")) {
-            assertTrue(built.contains("Running com.example.zookit.teams." + test), built);
-        }
-        tool("", "plugin", "install", "authorization-teams").expect(0);
+        tool("", "plugin", "install", Maven.optionalPlugin("authorization-file").toString())
+                .expect(0);
     }
 
     private static ToolRun tool(String credentials, String... arguments) throws Exception {
@@ -74,7 +69,7 @@ class AuthorizationIT {
     private String policy(String... more) throws Exception {
         String rules = "/a cdrwa digest:" + DigestAuthenticationProvider.generateDigest(ALICE) + "\n"
                 + String.join("\n", more);
-        return "authorization.teams.file=" + Files.writeString(directory.resolve("policy.txt"), rules);
+        return "authorization.file.location=" + Files.writeString(directory.resolve("policy.txt"), rules);
     }
 
     private static int status(int port, String path, String credentials) throws Exception {
@@ -90,7 +85,7 @@ class AuthorizationIT {
         try (Server server = Server.start(
                         kit,
                         directory,
-                        "plugin.authorization=teams",
+                        "plugin.authorization=file",
                         policy("/ cdrwa world:anyone"),
                         "admin.serverPort=" + admin,
                         "DigestAuthenticationProvider.superDigest="
@@ -134,7 +129,7 @@ class AuthorizationIT {
 
             // From now on Alice has no permission outside her subtree.
             policy();
-            tool(SUPER, "reload", server.connectString()).expect(0, "the policy of authorization/teams");
+            tool(SUPER, "reload", server.connectString()).expect(0, "the policy of authorization/file");
             assertEquals(403, status(admin, "/history/changes?path=/a", ALICE));
             assertEquals(200, status(admin, "/history/changes?path=/a", SUPER));
             alice.zk().delete("/a/b", -1);
@@ -151,10 +146,22 @@ class AuthorizationIT {
     }
 
     @Test
+    void theGeneratedPluginPassesItsContracts() throws Exception {
+        tool("", "plugin", "new", "authorization", "teams").expect(0);
+
+        String built =
+                Maven.withOurs(shared.resolve("repository")).run(0, shared.resolve("authorization-teams"), "verify");
+
+        for (String test : List.of("TeamsAuthorizerTest", "PackagingIT", "ServedIT")) {
+            assertTrue(built.contains("Running com.example.zookit.teams." + test), built);
+        }
+    }
+
+    @Test
     void aFollowerEnforcesThePolicyUnderAnApacheLeader() throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, Member.Kind.OURS, Member.Kind.APACHE)) {
             ensemble.member(1).runs(kit);
-            ensemble.start(1, "plugin.authorization=teams", policy("/ r world:anyone"));
+            ensemble.start(1, "plugin.authorization=file", policy("/ r world:anyone"));
             ensemble.start(2);
             ensemble.awaitAll();
             assertEquals(Member.Kind.APACHE, ensemble.awaitLeader().kind());

@@ -7,6 +7,7 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Page;
+import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
 import java.io.File;
 import java.nio.file.Files;
@@ -64,6 +65,7 @@ class EmbeddingIT {
         Path project = Files.createDirectories(directory.resolve("registry"));
         Files.write(project.resolve("pom.xml"), PAGE.shownWith("pom.xml", "zookit-bom"));
         PAGE.write("src/main/java/Registry.java", project);
+        PAGE.write("src/main/java/Member.java", project);
         maven.run(0, project, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies");
 
         try (Running program = Running.start(
@@ -73,6 +75,29 @@ class EmbeddingIT {
                 assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
             }
         }
+        assertTwoOfThreeMembersServe(project);
+    }
+
+    private static void assertTwoOfThreeMembersServe(Path project) throws Exception {
+        List<String> lines = Stream.generate(
+                        () -> "127.0.0.1:" + Ports.free() + ":" + Ports.free() + ";127.0.0.1:" + Ports.free())
+                .limit(3)
+                .toList();
+        try (Running first = member(project, "1", lines);
+                Running second = member(project, "2", lines)) {
+            for (Running member : List.of(first, second)) {
+                String ready = member.awaitLine("clients on 127.0.0.1:[0-9]+");
+                try (Client client = Client.connect(ready.substring("clients on ".length()))) {
+                    assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
+                }
+            }
+        }
+    }
+
+    private static Running member(Path project, String id, List<String> lines) {
+        Stream<String> command = Stream.of(java(), "-cp", "target/classes:target/dependency/*", "Member", id);
+        return Running.start(
+                project, Map.of(), Stream.concat(command, lines.stream()).toList());
     }
 
     @Test

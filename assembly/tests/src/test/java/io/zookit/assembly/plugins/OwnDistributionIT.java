@@ -126,6 +126,7 @@ class OwnDistributionIT {
                 names(made.plugins().resolve("transport-netty")));
         assertEquals(List.of("storage-journal-1.0.0.jar"), names(made.plugins().resolve("storage-journal")));
         assertTrue(size(made.directory().resolve("runtime")) <= 60 << 20, "a trimmed runtime has at most 60 MB");
+        assertFalse(Files.exists(made.directory().resolve("classes.jsa")), "a class archive is valid for one path");
         assertServes(made);
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds a storage on SQLite and a path policy from the release archives alone, and runs three members with them. */
+/** Builds a storage on SQLite from the release archives alone, and runs three members with it and a policy file. */
 @Timeout(900)
 class ThirdPartyPluginsIT {
     private static final int LINES_MAX = 300;
@@ -108,9 +108,8 @@ class ThirdPartyPluginsIT {
         kit = Distribution.built().copyTo(directory.resolve("kit"));
         Maven maven = Maven.withOurs(directory.resolve("repository"));
         buildStorage(maven);
-        tool("plugin", "new", "authorization", "teams").expect(0);
-        maven.run(0, directory.resolve("authorization-teams"), "package", "-Dmaven.test.skip");
-        install(directory.resolve("authorization-teams"));
+        tool("plugin", "install", Maven.optionalPlugin("authorization-file").toString())
+                .expect(0);
         Path policy = Files.writeString(
                 directory.resolve("policy.txt"),
                 "/ cdrwa world:anyone\n/a cdrwa digest:" + DigestAuthenticationProvider.generateDigest(ALICE) + "\n");
@@ -118,8 +117,8 @@ class ThirdPartyPluginsIT {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
                 .with(
                         "plugin.storage=sqlite",
-                        "plugin.authorization=teams",
-                        "authorization.teams.file=" + policy,
+                        "plugin.authorization=file",
+                        "authorization.file.location=" + policy,
                         "snapCount=200")) {
             ensemble.members().forEach(member -> member.runs(kit));
             Member killed = ensemble.startAll().awaitLeader();

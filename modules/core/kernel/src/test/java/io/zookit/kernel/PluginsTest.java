@@ -240,7 +240,7 @@ class PluginsTest {
                         "authProvider.1=org.apache.zookeeper.server.auth.KeyAuthenticationProvider: there is no plugin for"
                                 + " the scheme key, so no client can authenticate with it. See docs/extend/writing-an-auth-plugin.md.",
                         "authProvider.2=org.apache.zookeeper.server.auth.SASLAuthenticationProvider: there is no plugin"
-                                + " auth/sasl, so no client can authenticate with it. Add its jar to the application."),
+                                + " auth/sasl, so no client can authenticate with it. Add its jar to the application; a shaded jar must merge the files in META-INF/services."),
                 warnings(
                         config(
                                 "authProvider.1",

@@ -36,6 +36,7 @@ import io.zookit.storage.StorageComparison;
 import io.zookit.storage.guard.GuardedStorage;
 import io.zookit.wire.ProductVersion;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +45,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,6 +70,8 @@ public final class ZookitServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
     /** The duration of recovery after which the server starts responding to liveness probes on the client port. */
     private static final long RECOVERY_PORT_MILLIS = 1_000;
+
+    private static final long ROLE_POLL_MILLIS = 10;
 
     /** What outlives a {@link #restart}. */
     private final ClosingStack attachments = new ClosingStack();
@@ -100,7 +104,7 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server and waits until it accepts clients.
+     * Starts a server and waits until it listens for clients. An ensemble member serves them only once it has a leader; see {@link #awaitServing}.
      *
      * @param config the configuration, from {@link Config#read} or {@link Config#builder}; if it has no client port, a
      *     free port is used
@@ -497,6 +501,27 @@ public final class ZookitServer implements AutoCloseable {
      */
     public boolean isStopped() {
         return stopped.isDone();
+    }
+
+    /**
+     * Waits until the server serves clients that may write. An ensemble member needs a running majority for that.
+     *
+     * @return false if the timeout has elapsed, or the server has been closed
+     * @throws ServerFailedException if it stopped because of a failure
+     */
+    public boolean awaitServing(Duration timeout) throws InterruptedException {
+        long begin = System.nanoTime();
+        while (role() == Role.LOOKING) {
+            if (isStopped()) {
+                awaitStop();
+                return false;
+            }
+            if (timeout.compareTo(Duration.ofNanos(System.nanoTime() - begin)) <= 0) {
+                return false;
+            }
+            TimeUnit.MILLISECONDS.sleep(ROLE_POLL_MILLIS);
+        }
+        return true;
     }
 
     /**

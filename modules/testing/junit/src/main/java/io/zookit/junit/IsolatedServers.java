@@ -14,25 +14,21 @@ final class IsolatedServers {
     private IsolatedServers() {}
 
     /** Creates a standalone server without starting it. */
-    static TestServer standalone(Map<String, String> settings, boolean onDisk) {
+    static TestServer standalone(Map<String, String> settings, boolean onDisk, ClassLoader plugins) {
         TestServer server = new TestServer(
                 withDefaults(settings, onDisk, new ServerDeclaration()),
-                new TestPlugins(List.of(), IsolatedServers.class.getClassLoader()),
+                new TestPlugins(List.of(), plugins),
                 TemporaryDirectory.create());
         server.readSystemProperties();
         return server;
     }
 
     /** Creates the members of an ensemble without starting them. */
-    static Members ensemble(int count, Map<String, String> settings, boolean onDisk) {
+    static Members ensemble(int count, Map<String, String> settings, boolean onDisk, ClassLoader plugins) {
         ServerDeclaration defaults = new ServerDeclaration();
         defaults.useEnsembleTimeouts();
         Members members = Members.make(
-                new EnsembleNetwork(),
-                count,
-                withDefaults(settings, onDisk, defaults),
-                List.of(),
-                IsolatedServers.class.getClassLoader());
+                new EnsembleNetwork(), count, withDefaults(settings, onDisk, defaults), List.of(), plugins);
         members.all().forEach(member -> member.server().readSystemProperties());
         return members;
     }

@@ -17,6 +17,9 @@ record IsolatedObject(Class<?> type, @Nullable Object target) {
     /** The class loader that all test servers in the JVM share, so that the server's classes are loaded only once. */
     private static final ClassLoader LOADER = new ServerClassLoader();
 
+    /** Finds the bundled plugins, and those of the application. */
+    static final ClassLoader PLUGINS = new PluginClassLoader(LOADER, IsolatedObject.class.getClassLoader());
+
     /**
      * Creates servers with a factory method of {@code IsolatedServers} in {@code zookit-junit}, and starts them. After a
      * failure, no thread, port or directory is left.

@@ -53,7 +53,8 @@ public final class ZookitTestEnsemble implements AutoCloseable {
                 throw new IllegalArgumentException(key + " cannot be set for an ensemble: each member needs its own");
             }
         }
-        ensemble = IsolatedObject.start("ensemble", size, settings.values(), settings.isOnDisk());
+        ensemble =
+                IsolatedObject.start("ensemble", size, settings.values(), settings.isOnDisk(), IsolatedObject.PLUGINS);
         members = ensemble.objects("all").stream().map(Member::new).toList();
     }
 

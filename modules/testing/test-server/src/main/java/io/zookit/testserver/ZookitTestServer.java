@@ -26,7 +26,7 @@ public final class ZookitTestServer implements AutoCloseable {
      * @throws IllegalStateException if the configuration is invalid, or the port or the data directory is unusable
      */
     public ZookitTestServer(ServerSettings settings) {
-        server = IsolatedObject.start("standalone", settings.values(), settings.isOnDisk());
+        server = IsolatedObject.start("standalone", settings.values(), settings.isOnDisk(), IsolatedObject.PLUGINS);
     }
 
     /** Returns the connect string for clients, such as {@code 127.0.0.1:40123}. It does not change across restarts. */

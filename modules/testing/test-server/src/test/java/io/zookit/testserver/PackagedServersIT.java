@@ -48,6 +48,29 @@ class PackagedServersIT {
     }
 
     @Test
+    void aPluginOnTheClassPathCanBeSelected() throws Exception {
+        try (ZookitTestServer server =
+                        new ZookitTestServer(ServerSettings.defaults().set("plugin.authorization", "vault"));
+                Session session = new Session(server.connectString())) {
+            session.create("/open", CreateMode.PERSISTENT);
+
+            assertThrows(KeeperException.NoAuthException.class, () -> session.create("/vault", CreateMode.PERSISTENT));
+        }
+    }
+
+    @Test
+    void theServerReportsItsVersion() throws Exception {
+        try (ZookitTestServer server = new ZookitTestServer();
+                Socket socket = new Socket("127.0.0.1", server.port())) {
+            socket.getOutputStream().write("srvr".getBytes(UTF_8));
+
+            String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+
+            assertTrue(response.matches("(?s).*zookit-\\d+\\.\\d+.*"), response);
+        }
+    }
+
+    @Test
     void aSessionSurvivesARestartAndALostConnectionUntilItIsExpired() throws Exception {
         try (ZookitTestServer server = new ZookitTestServer();
                 Session owner = new Session(server.connectString())) {

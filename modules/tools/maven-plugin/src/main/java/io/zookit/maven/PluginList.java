@@ -10,7 +10,8 @@ import java.util.Set;
  */
 final class PluginList {
     /** Zookit's plugins that are not in the standard distribution. */
-    static final Set<String> OPTIONAL = Set.of("auth-jwt", "storage-encrypted", "transport-selector");
+    static final Set<String> OPTIONAL =
+            Set.of("auth-jwt", "authorization-file", "storage-encrypted", "transport-selector");
 
     private PluginList() {}
 

@@ -3,6 +3,7 @@ package io.zookit.transport.netty;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.transport.Transport;
+import io.zookit.spi.transport.TransportException;
 import io.zookit.spi.transport.TransportProvider;
 import io.zookit.tls.ServerTls;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class NettyTransportProvider implements TransportProvider {
 
     @Override
     public Transport create(PluginContext context) {
+        requireNetty();
         NettySettings settings = NettySettings.read(context.settings(), context.memoryBudget());
         NettyTransport transport = new NettyTransport(
                 settings,
@@ -42,5 +44,17 @@ public final class NettyTransportProvider implements TransportProvider {
         context.measure("certificate_days_left", () -> transport.tlsMetric(Encryption::certificateDays));
         context.measure("certificate_renewal_days_left", () -> transport.tlsMetric(Encryption::renewalDays));
         return transport;
+    }
+
+    /** An embedding application may have selected an older Netty. */
+    private static void requireNetty() {
+        try {
+            Class.forName("io.netty.channel.IoHandlerFactory", false, NettyTransportProvider.class.getClassLoader());
+        } catch (ClassNotFoundException missing) {
+            throw new TransportException(
+                    "The transport netty requires Netty 4.2, but the application has an older version or none."
+                            + " Import io.netty:netty-bom 4.2, or depend on zookit-transport-selector and set plugin.transport=selector",
+                    missing);
+        }
     }
 }

@@ -1,58 +1,22 @@
 package com.example.zookit.paths;
 
 import io.zookit.model.Id;
-import io.zookit.spi.Lifecycle;
 import io.zookit.spi.auth.AccessRequest;
 import io.zookit.spi.authorization.Authorizer;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
-/** Applies the policy in a file, which it reads only at startup and for a reload. Thread-safe. */
-final class PathsAuthorizer implements Authorizer, Lifecycle {
-    private final Path file;
-    private volatile Policy policy = Policy.parse("", List.of());
-
-    PathsAuthorizer(Path file) {
-        this.file = file;
-    }
-
-    @Override
-    public void start() throws IOException {
-        policy = read();
-    }
-
-    @Override
-    public Optional<Runnable> prepareReload() throws IOException {
-        Policy next = read();
-        return next.equals(policy) ? Optional.empty() : Optional.of(() -> policy = next);
-    }
-
-    private Policy read() throws IOException {
-        Policy read = Policy.parse(file.toString(), Files.readAllLines(file));
-        if (read.ruleCount() == 0) {
-            // The file may be in the middle of a replacement.
-            throw new IllegalArgumentException(file + " has no rule. To deny everything, write: / - world:anyone");
-        }
-        return read;
-    }
+/** Reserves each subtree {@code /home/NAME} for the user of that name in one authentication scheme. */
+record PathsAuthorizer(String scheme) implements Authorizer {
+    private static final String HOMES = "/home/";
 
     @Override
     public boolean allows(List<Id> identities, AccessRequest request) {
-        return (policy.permissions(identities, request.path()) & request.permission()) != 0;
+        String path = request.path();
+        if (!path.startsWith(HOMES)) {
+            return true;
+        }
+        int end = path.indexOf('/', HOMES.length());
+        String owner = path.substring(HOMES.length(), end < 0 ? path.length() : end);
+        return identities.contains(new Id(scheme, owner));
     }
-
-    @Override
-    public boolean allowsFullAccess(List<Id> identities) {
-        return policy.allowsEverything(identities);
-    }
-
-    double ruleCount() {
-        return policy.ruleCount();
-    }
-
-    @Override
-    public void close() {}
 }

@@ -1,2 +1,2 @@
-/** An authorization plugin with rules for subtrees. */
+/** An authorization plugin that gives each user a subtree. */
 package com.example.zookit.paths;

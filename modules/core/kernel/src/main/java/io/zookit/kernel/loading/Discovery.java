@@ -139,7 +139,8 @@ public final class Discovery {
 
     /** Returns the start of a sentence that explains how to install a plugin. */
     public String wayToInstall() {
-        return rootName.map(name -> "Add its jars under " + name + "/").orElse("Add its jar to the application");
+        return rootName.map(name -> "Add its jars under " + name + "/")
+                .orElse("Add its jar to the application; a shaded jar must merge the files in META-INF/services");
     }
 
     /** Adds providers that need no plugin directory. */
