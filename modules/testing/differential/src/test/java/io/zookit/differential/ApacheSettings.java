@@ -55,7 +55,7 @@ public final class ApacheSettings implements Function<Path, Map<String, String>>
         QuorumPeerConfig config = new QuorumPeerConfig();
         try {
             config.parse(file.toString());
-        } catch (QuorumPeerConfig.ConfigException refused) {
+        } catch (QuorumPeerConfig.ConfigException | StringIndexOutOfBoundsException refused) {
             return Map.of(REFUSED, String.valueOf(refused.getCause() == null ? refused : refused.getCause()));
         }
         addParsed(config);
