@@ -76,6 +76,7 @@ class CheckConfigIT {
 
     @Test
     void upgradeStepsDependOnTheOldBuild() throws Exception {
+        Files.createDirectory(directory.resolve("data"));
         List<String> lines = List.of("skipACL=true");
         String text = check(0, lines, "--upgrade-from", "1");
         assertTrue(text.contains("UPGRADE build 2, skipACL: "), text);

@@ -65,7 +65,7 @@ final class Manual {
                 .replace("zk1:2181", "${SERVERS%%,*}")
                 .replaceAll("'server\\..*'", "\\$LINE")
                 .replaceAll("(/etc/zookeeper|conf)/zoo.cfg", "\\$CONFIG")
-                .replace("/etc/zookit", "$CONFIG_DIR")
+                .replaceAll("/etc/(zookit|zookeeper)", "\\$CONFIG_DIR")
                 .replace("/opt/zookit", "${PATH%%/bin:*}");
         assertFalse(command.matches(".*(:2181|/etc/|/var/).*"), command);
         return command;

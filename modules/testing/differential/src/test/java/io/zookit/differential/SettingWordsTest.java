@@ -87,6 +87,8 @@ class SettingWordsTest {
             "metricsProvider.httpsPort",
             "metricsProvider.ssl.need.client.auth",
             "metricsProvider.ssl.want.client.auth",
+            "multiRead.maxOps",
+            "multiRead.maxResponseBytes",
             "netty.server.outstandingHandshake.limit",
             "nio.sessionlessCnxnTimeout",
             "observer.election.DelayMs",
@@ -97,9 +99,6 @@ class SettingWordsTest {
             "ssl.x509.clientCertIdSanExtractMatcherGroupIndex",
             "ssl.x509.clientCertIdSanMatchType",
             "tcpKeepAlive");
-
-    /** ZooKeeper added these keys after the version that the test compares with. */
-    private static final List<String> NEWER = List.of("multiRead.maxOps", "multiRead.maxResponseBytes");
 
     @TempDir
     private Path directory;
@@ -166,7 +165,6 @@ class SettingWordsTest {
             String our = new OwnSettings(directory.resolve(trial.file())).value(key);
             boolean same = our.equals(their)
                     || UNREACHABLE.contains(key)
-                    || NEWER.contains(key)
                     || SettingDeviation.allow(trial.key(), trial.word().strip(), our, their);
             if (!same) {
                 differing.add(key + "=" + trial.word() + ": here " + our + ", there " + their);

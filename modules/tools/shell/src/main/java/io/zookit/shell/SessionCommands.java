@@ -14,7 +14,7 @@ final class SessionCommands {
     private static final int HISTORY_SHOWN = 11;
 
     /** The commands that Apache ZooKeeper's CLI does not have. */
-    static final Set<String> OWN = Set.of("cd", "pwd", "help", "exit");
+    static final Set<String> OWN = Set.of("cd", "pwd", "help");
 
     private SessionCommands() {}
 
