@@ -93,10 +93,10 @@ class RunbookIT {
     }
 
     private void maintenance() throws Exception {
-        run(manual.command("maintenance", "drain --server"), 1).expect(0, "is drained");
-        run(manual.command("maintenance", "drain --undo"), 1).expect(0, "accepts clients again");
-        run(manual.command("maintenance", "server 2 becomes"), 1);
-        run(manual.command("maintenance", "least lag"), 1);
+        run(manual.command("membership", "drain --server"), 1).expect(0, "is drained");
+        run(manual.command("membership", "drain --undo"), 1).expect(0, "accepts clients again");
+        run(manual.command("membership", "server 2 becomes"), 1);
+        run(manual.command("membership", "least lag"), 1);
         awaitStatus(0, "HEALTHY");
     }
 
