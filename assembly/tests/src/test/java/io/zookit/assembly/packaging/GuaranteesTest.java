@@ -25,7 +25,7 @@ class GuaranteesTest {
         TreeMap<String, List<Path>> sources = testSources();
         List<String> problems = new ArrayList<>();
         int promises = 0;
-        for (String line : Files.readAllLines(ROOT.resolve("docs/reference/guarantee-tests.md"))) {
+        for (String line : Files.readAllLines(ROOT.resolve("assembly/tests/GUARANTEES.md"))) {
             if (!line.startsWith("| ") || line.startsWith("| ---") || line.endsWith("| tests |")) {
                 continue;
             }

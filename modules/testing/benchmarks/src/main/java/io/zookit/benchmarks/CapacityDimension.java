@@ -6,7 +6,24 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import javax.management.JMException;
 
-/** The rows of the capacity comparison. */
+/**
+ * The rows of the capacity comparison.
+ *
+ * <ul>
+ *   <li>Znodes and values have paths of 31 characters, in 32 directories. A multi creates only 25 small znodes, because
+ *       Apache keeps its last 500 transactions on the heap. Ephemerals are the same small znodes, and their sessions
+ *       are not closed.
+ *   <li>Watches are set on distinct, missing paths of 90 characters.
+ *   <li>Connections each have a session and one watch, and reconnect 50 at a time. The search ends at 14,000, or at 70%
+ *       of {@code ulimit -Hn}.
+ *   <li>Simultaneous reconnects all watch the same 100 paths. All send their connect requests before any reads its
+ *       response, and then all send their watches.
+ *   <li>The request is one create through a follower, with {@code jute.maxbuffer} 1 MiB above its size. The search ends
+ *       at half of the heap.
+ *   <li>The listing has empty children with names of 17 characters. Every member must list them.
+ *   <li>The missed log is written to one znode of 20 kB while a follower is down. The search ends at twice the heap.
+ * </ul>
+ */
 enum CapacityDimension {
     ZNODES("Znodes of 100 bytes"),
     VALUES("Values of 100 kB"),

@@ -10,7 +10,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Searches for the largest load of each dimension that each server carries on each heap. */
+/**
+ * Searches for the largest load of each dimension that each server carries on each heap.
+ *
+ * <p>It grows a load until it fails, and then tests smaller sizes on a new ensemble. The exit code is 1 if no size of
+ * some row passed. The servers' last output before a failure stays in {@code --directory}, which can be a RAM disk
+ * because the figures are counts.
+ *
+ * <p>The servers run with {@code maxClientCnxns=0}, session timeouts of 10 minutes, {@code initLimit=60},
+ * {@code syncLimit=30} and {@code clientPortListenBacklog=4096}.
+ */
 final class CapacityTrial {
     private final BenchmarkOptions options;
     private final PrintStream progress;

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Kills an ensemble as soon as a member crashes or exhausts its heap, or the load stalls. This also ends any call in which
  * the driver is blocked. Thread-safe.
+ *
+ * <p>A member has crashed if it exits or reports an {@code OutOfMemoryError}. A load has stalled after three minutes
+ * without progress.
  */
 final class CapacityWatchdog {
     private static final Duration STALL = Duration.ofMinutes(3);

@@ -8,6 +8,9 @@ import java.util.Map;
 /**
  * Collects the results of all rounds and prints, for each scenario, the median of each figure and its ratio to the same
  * figure of the baseline server.
+ *
+ * <p>"times" is Zookit's throughput divided by Apache's, and "less" is Apache's CPU time divided by Zookit's. "waits"
+ * are the voluntary context switches of the server threads per operation, and "driver" is the driver's share of a core.
  */
 final class ComparisonTable {
     private static final String ROW =

@@ -8,7 +8,17 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** Measures counts that depend little on the speed of the machine, so that a short run shows a small regression. */
+/**
+ * Measures counts that depend little on the speed of the machine, so that a short run shows a small regression.
+ *
+ * <p>It needs Linux. The counts of an ensemble are the totals of its members, except for the classes, which are those
+ * of a follower. Classes are counted once the server has served a session and has been idle for 8 s, and wakeups for 5
+ * s without clients. Each round sends 20,000 reads or 2,000 writes with one request in flight, and otherwise 100,000.
+ *
+ * <p>Context switches repeat only on an otherwise idle machine. The counts of pipelined requests vary with the batch
+ * size, and allocation falls once the optimizing compiler has removed temporary objects. Use a longer {@code --warm-up}
+ * to confirm a small difference.
+ */
 final class CountsTrial {
     /** Counts repeat best with one request in flight, because nothing is batched. */
     static final List<Scenario> SCENARIOS = Scenario.parseAll("get-100-1x1,set-100-1x1,set-100");

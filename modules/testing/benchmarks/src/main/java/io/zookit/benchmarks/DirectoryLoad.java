@@ -8,6 +8,11 @@ import java.util.function.IntPredicate;
  * Measures one operation in a tree whose directories all have the same size. The tree is created on first use and then
  * kept.
  *
+ * <p>The tree has 400,000 leaves of 100 bytes. One connection keeps 512 requests in flight, and validates only the xid
+ * and the error code. Gets and sets go to random znodes. Creates add children to all directories in turn, and deletes
+ * remove them again. With 100 or more children, a create or delete precedes each listing, so that no response is
+ * cached; these writes count as operations, and four requests are in flight.
+ *
  * @param operation {@code get}, {@code set}, {@code create}, {@code delete} or {@code list}
  * @param children the number of children of each directory
  */

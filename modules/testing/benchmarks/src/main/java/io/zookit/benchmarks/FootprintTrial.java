@@ -8,7 +8,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Measures the memory and CPU time of idle processes, the memory after a burst of writes, and the CPU time of tools. */
+/**
+ * Measures the memory and CPU time of idle processes, the memory after a burst of writes, and the CPU time of tools.
+ *
+ * <p>CPU time includes JIT compilation, which declines as a process ages. Both servers register their JMX beans. The
+ * burst sets 100 bytes on 512 znodes, with 512 requests in flight. Apache's memory after it depends on the machine,
+ * because the JVM's initial heap is 1/64 of the machine's memory. The time of a tool includes its script, and is the
+ * median of five runs.
+ */
 final class FootprintTrial {
     private static final Duration SETTLING = Duration.ofSeconds(30);
     private static final Scenario SETS = Scenario.parse("set-100");

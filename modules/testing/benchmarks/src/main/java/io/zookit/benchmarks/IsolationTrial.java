@@ -15,7 +15,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** Measures the read latency of a quiet client beside a heavy reader, and beside a bulk writer with one slow disk. */
+/**
+ * Measures the read latency of a quiet client beside a heavy reader, and beside a bulk writer with one slow disk.
+ *
+ * <p>The quiet client sends a read every 10 ms, without waiting for responses. The heavy reader keeps 200 reads of a
+ * directory with 45,000 children in flight on the same server. It alternates between {@code getChildren2} and
+ * {@code getAllChildrenNumber}, the most expensive single reads that both servers support.
+ *
+ * <p>The bulk writer keeps 1,000 sets of 100 bytes in flight on the leader, while the quiet client's follower takes 200
+ * ms for a file sync and the other members 2 ms. These delays need Linux and a C compiler. The percentiles are medians
+ * of the rounds, after one round of warm-up.
+ */
 final class IsolationTrial {
     private static final ListedDirectory DIRECTORY = new ListedDirectory(ListedDirectory.MAX_CHILDREN);
     private static final int READS_IN_FLIGHT = 200;

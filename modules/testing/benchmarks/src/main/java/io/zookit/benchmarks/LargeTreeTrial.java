@@ -11,6 +11,13 @@ import java.util.Map;
 /**
  * Measures servers with a large tree, one at a time. Each round starts a server from its stored snapshot and takes all
  * selected measurements on that process, so that the tree is loaded as rarely as possible.
+ *
+ * <p>The follower has weight 0, and both heaps must fit into memory. If that measure is selected, the server is a
+ * leader in all measures; otherwise it is standalone. The heap measure needs G1. The crash follows {@code --seconds} of
+ * load with 512 sets in flight.
+ *
+ * <p>The driver deletes old snapshots during a round, and the log after it. Without purging, Zookit bounds the replay
+ * only while the disk has room for five snapshots. On a smaller disk, add {@code --set autopurge.purgeInterval=1}.
  */
 final class LargeTreeTrial {
     private static final Duration WARM_UP = Duration.ofSeconds(2);

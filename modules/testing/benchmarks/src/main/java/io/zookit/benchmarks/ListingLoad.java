@@ -11,6 +11,9 @@ import java.util.List;
 /**
  * The workloads that list a directory with {@code getChildren2}, which is the variant whose responses Apache ZooKeeper
  * caches. Not thread-safe.
+ *
+ * <p>Names have 17 bytes. The {@code children} rows use 32 connections with 16 requests in flight, or 8 with 2 above
+ * 1,000 children. The driver checks the length and the child count of a response, and does not decode the names.
  */
 final class ListingLoad implements AutoCloseable {
     private static final long SELECT_MILLIS = 30_000;

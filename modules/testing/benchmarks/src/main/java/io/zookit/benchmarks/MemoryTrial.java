@@ -8,7 +8,12 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Measures the live heap and the crash recovery time of each server with many znodes. */
+/**
+ * Measures the live heap and the crash recovery time of each server with many znodes.
+ *
+ * <p>The znodes have 100 bytes, in 32 directories. The figure is the heap after two forced collections, minus that of
+ * an empty server.
+ */
 final class MemoryTrial {
     private static final Scenario LOADED = Scenario.parse("set-100");
 

@@ -27,6 +27,10 @@ import java.util.Map;
  *
  * <p>There is no election. Member 1 leads a new ensemble, and the member with the next id succeeds a failed leader. Only
  * the leader listens on its quorum port, which is how the others find it.
+ *
+ * <p>A response has its real size. Opening and closing a session are writes. One sync covers all writes that arrived
+ * together, and later responses on their connections wait for the commit. TLS, the directory rows and the trials that
+ * inspect stored data are not supported.
  */
 final class NullServer implements NullConnection.FrameHandler {
     private static final int BACKLOG = 1024;

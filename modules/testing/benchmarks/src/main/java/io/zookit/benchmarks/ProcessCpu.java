@@ -5,7 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Reads the CPU time of another local process. */
+/**
+ * Reads the CPU time of another local process.
+ *
+ * <p>The time advances in steps of 10 ms, so a nearly idle server needs a longer {@code --seconds}.
+ */
 final class ProcessCpu {
     private static final int MILLIS_PER_TICK = 10;
 

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /**
  * Measures mass reconnection. A leader with thousands of clients is killed; the clients immediately resume their
  * sessions on the other two servers, and each reads a znode.
+ *
+ * <p>The ensemble is warmed up, and its 2,000 clients reconnect 20 at a time.
  */
 final class ReconnectTrial {
     private static final int MEMBERS = 3;

@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * reports how long no write is acknowledged and how many sessions are lost. Clients write repeatedly. After a
  * disconnect, a client resumes its session on the next server after a random delay of up to a second, like ZooKeeper's
  * Java client.
+ *
+ * <p>Each of 200 clients writes about ten times per second. A pause is 50 ms or more without an acknowledged write, so
+ * a stall of the machine also counts.
  */
 final class RollingTrial {
     private static final int MEMBERS = 3;

@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
 /**
  * Measures the effect of snapshots on clients. Two servers of the same kind hold the same znodes and are measured
  * alternately. One takes snapshots continuously, and the other takes none.
+ *
+ * <p>The first has a {@code snapCount} of 5,000, and both have 32 sets in flight. The trial also reports the completed
+ * snapshots, the transactions logged after the newest one, and the restart time after a kill under load.
  */
 final class SnapshotTrial {
     private static final Scenario LOADED = Scenario.parse("set-100");

@@ -12,7 +12,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps, for each server, a snapshot of a large tree that this server wrote. Later runs reuse the snapshots. */
+/**
+ * Keeps, for each server, a snapshot of a large tree that this server wrote. Later runs reuse the snapshots.
+ *
+ * <p>The last Zookit server of {@code --servers} creates the tree. The other Zookit servers load its snapshot and write
+ * their own, and Apache creates its own tree. The snapshots stay in {@code tree-SHAPE-ZNODES/SERVER} under
+ * {@code --directory}.
+ *
+ * <p>A server that loads a snapshot keeps its format, so add {@code --set zookit:storage.mapdb.snapshotFormat=blocks}
+ * to compare a new data directory with an older distribution. Delete a server's directory after you change its format.
+ */
 final class StoredTrees {
     /** A larger snapshot is not read in advance, because the heap would evict it from the page cache anyway. */
     private static final long CACHED_BYTES_MAX = 10L << 30;

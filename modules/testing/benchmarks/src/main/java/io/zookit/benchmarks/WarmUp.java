@@ -17,6 +17,10 @@ import java.util.stream.Stream;
  * Applies load before a measurement until the servers' JIT compilers are mostly idle. This takes longer on a slow
  * machine and with TLS. If per-thread CPU times are unavailable, each load runs for one window.
  *
+ * <p>With {@code --all}, the limit is 16 s on one server and 24 s on three, after an initial write load with the same
+ * limit. {@code --warm-up} replaces the limit and omits the initial load. The detailed comparisons and the profiles
+ * warm up for at most two minutes.
+ *
  * @param window the interval over which compiler activity is measured
  * @param windowsMax the maximum number of windows for each load
  */

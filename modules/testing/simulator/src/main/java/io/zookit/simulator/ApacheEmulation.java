@@ -11,6 +11,9 @@ import java.util.Map;
  * Makes one server process resemble Apache ZooKeeper to its peers. The process runs Zookit's code, but its links
  * negotiate no extension, so as a leader it logs no session moves and grants no leases, and as an observer master it
  * does not identify its observers. {@code ApacheOrderChecker} verifies the messages on those links.
+ *
+ * <p>As the leader, it may revalidate a session before its earlier writes are committed. Its votes still carry Zookit's
+ * comments.
  */
 final class ApacheEmulation {
 

@@ -21,6 +21,8 @@ import java.util.TreeSet;
  * Simulates power loss on copies of the disks, without affecting the run. After one server crashes, it must restart
  * with everything that it reported as durable (invariants L7, I8 and I22). After all servers crash, any server that a
  * quorum could elect must have every committed transaction (invariant I11).
+ *
+ * <p>A run does this every 64 steps.
  */
 final class CrashForks {
     private static final int ALL_EVERY = 8;

@@ -8,7 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Connects clients through a {@link SimulatedGateway} in a range of seeds, and checks that no gateway takes a session back (invariant I33). */
+/**
+ * Connects clients through a {@link SimulatedGateway} in a range of seeds, and checks that no gateway takes a session
+ * back (invariant I33).
+ *
+ * <p>It adds planned moves, and breaks connections between any two frames. From seed 450,000,000, every fifth seed puts
+ * the members behind one load-balanced address.
+ */
 final class GatewayScenario {
     static final long FIRST_SEED = 400_000_000;
     static final long SEEDS = 100_000_000;

@@ -14,6 +14,9 @@ import java.util.ServiceLoader;
 /**
  * Adds the {@code protocol-keeper} plugin to the servers, and clients that use its operations (invariant I30). In some
  * runs, servers gain or lose the plugin when they restart, as in a rolling upgrade or downgrade.
+ *
+ * <p>Three clients pipeline the operations on a shared subtree with ACLs and ephemerals. The model in the package
+ * {@code keeper} executes their requests in commit order, and predicts each logged change, response and watch event.
  */
 final class KeeperScenario {
     /** The first seed with this scenario. Lower seeds run without the plugin, so recorded seeds keep their traces. */

@@ -8,7 +8,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Stops servers and tampers with their data, in the range of seeds whose servers run the production {@code DataRepair}. */
+/**
+ * Stops servers and tampers with their data, in the range of seeds whose servers run the production {@code DataRepair}.
+ *
+ * <p>Some repairs lack room or are interrupted by a crash. Among the runs with at least three voters:
+ *
+ * <ul>
+ *   <li>Half damage the logs, snapshots and values of a stopped server, or the newest snapshot of a running one. They
+ *       omit undetectable damage, and only one server at a time loses state. A membership is not damaged while its
+ *       second copy is outdated. No server is emptied while the newest snapshot of any server is damaged.
+ *   <li>A third add a znode to the snapshot of a follower or of the next leader. They do not check I13.
+ *   <li>The rest tamper with nothing. Only they include {@link MajorityLoss}, or reconfigure to fewer than three
+ *       voters.
+ * </ul>
+ */
 final class RepairScenario {
     static final long FIRST_SEED = 600_000_000;
     static final long SEEDS = 100_000_000;

@@ -9,7 +9,12 @@ import io.zookit.wire.MemberQuery;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
 
-/** An operator who closes random sessions through any member while faults are injected. Their leases must still hold (invariants I29 and R1). */
+/**
+ * An operator who closes random sessions through any member while faults are injected. Their leases must still hold
+ * (invariants I29 and R1).
+ *
+ * <p>It is not active if a member emulates Apache ZooKeeper or an observer has no leases.
+ */
 final class SessionCloser {
     static final long FIRST_SEED = 700_000_000;
     private static final long SEEDS = 100_000_000;

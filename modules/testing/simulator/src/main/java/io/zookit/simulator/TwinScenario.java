@@ -13,6 +13,11 @@ import java.util.stream.Stream;
 /**
  * Checks that a gateway is no worse than a direct connection (invariant L23), and keeps no frozen client alive. Each member starts with a gateway
  * client and its direct twin, which have the same load and timeout, and then one outage or a series of random faults happens.
+ *
+ * <p>In even seeds, one member fails for up to 5/4 of the session timeout, or all for up to half of it. Other even
+ * seeds slow all disks, freeze all clients, or compare the throughput. Odd seeds inject their random faults,
+ * reconfigurations and leader transfers again. The gateways do not use the production {@code MemberTable}; those of the
+ * fault suite do.
  */
 final class TwinScenario {
     static final long FIRST_SEED = 450_000_000;
