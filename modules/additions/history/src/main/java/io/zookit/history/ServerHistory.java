@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * Runs queries about past znode changes for management plugins and for {@code zkTool.sh}. A query reads the stored files on the caller's thread,
  * so it never blocks request processing. Only one query runs at a time, and its memory is limited. So is its duration, unless it is a job that the tool
  * can cancel. Thread-safe.
+ *
+ * <p>A query through the client port waits up to a minute for its turn. Three can wait, and further ones fail. Such a
+ * query is canceled 15 seconds after the tool stops polling.
  */
 final class ServerHistory implements HistoryAccess, HistoryJobs {
     private static final Logger LOG = LoggerFactory.getLogger(ServerHistory.class);

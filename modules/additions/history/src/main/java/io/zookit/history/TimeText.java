@@ -17,7 +17,11 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses times in ISO 8601, and as {@code date}, {@code journalctl}, {@code zkCli.sh stat} and the server's log print them. */
+/**
+ * Parses times in ISO 8601, and as {@code date}, {@code journalctl}, {@code zkCli.sh stat} and the server's log print them.
+ *
+ * <p>A local time that occurs twice when daylight saving time ends is refused.
+ */
 final class TimeText {
     private static final Pattern CLOCK =
             Pattern.compile("(?:^|[ T])(\\d{1,2}):(\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?)(?: ([AP])M\\b)?"

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * One change of one znode. Several changes share a zxid if they belong to one multi, or if they delete the ephemeral
  * znodes of one closed session.
  *
+ * <p>Failed writes are not changes. The operation {@code closeSession} is the removal of an ephemeral znode, and {@code
+ * deleteContainer} that of a container or TTL znode.
+ *
  * @param type the type of the transaction or of the part of a multi
  * @param before {@code null} for a creation, and where a fuzzy snapshot leaves the earlier state unknown
  * @param after {@code null} for a deletion, and where a fuzzy snapshot lacks the znode

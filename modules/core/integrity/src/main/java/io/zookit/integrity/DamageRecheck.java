@@ -6,6 +6,8 @@ import java.util.concurrent.CancellationException;
 /**
  * Decides whether the damage that the startup has found is gone, for example after a transient read error. Only one thread at a
  * time may call {@link #isDamageGone}. The other methods are thread-safe.
+ *
+ * <p>A waiting member checks every five seconds, or less often if its files are large.
  */
 final class DamageRecheck {
     /** What the data must reach before the damage counts as gone. Otherwise deleting the files would end the wait. */

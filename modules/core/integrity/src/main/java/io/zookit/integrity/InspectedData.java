@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A storage that is locked and opened for a decision about its data. If it has a {@link Storage#lockedView}, no file changes
  * before {@link #openForWriting}. The caller closes the storage itself after this object. Not thread-safe.
+ *
+ * <p>An inspection may still create empty lock files. A storage wrapper or the engine of a byte storage may change
+ * files, and a byte storage completes an interrupted truncation.
  */
 public final class InspectedData implements AutoCloseable {
     private final Storage files;

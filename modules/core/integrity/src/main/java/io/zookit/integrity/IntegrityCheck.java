@@ -14,6 +14,9 @@ import java.util.function.LongConsumer;
 /**
  * Checks stored data, and classifies damage by its cost. It changes nothing. Each method throws a {@link StorageException}
  * if the data cannot be read for a reason other than damage, such as a wrong key or missing permissions.
+ *
+ * <p>A read that the device or the file system fails twice is damage. It can cost more than a wrong checksum, because
+ * the rest of that log file is lost with it.
  */
 public final class IntegrityCheck {
     private final Storage storage;

@@ -13,6 +13,9 @@ import java.util.function.LongUnaryOperator;
  * order of precedence, the base is chosen so that writes and the next snapshot have room, the configured number of
  * snapshots remains, the history stays within its budget, and the history reaches back far enough. Each
  * {@link Volume} is charged only for its own files.
+ *
+ * <p>If the log has its own volume, each volume has a budget for its files: the snapshots count against {@code
+ * dataDir}, and the reserve for log files against {@code dataLogDir}. The upper limit applies to the sum.
  */
 final class PurgePlan {
     /** The base that stands for keeping the whole log. */

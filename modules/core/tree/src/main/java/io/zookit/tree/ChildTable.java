@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * unvisited children, and is deferred until the iteration ends.
  *
  * <p>A table also keeps the totals of all descendants, so that no request has to traverse a subtree to count it.
+ *
+ * <p>A slot holds the hash, so a failed lookup or a split does not read the znodes. A snapshot lists siblings in hash
+ * order, and a tree that loads blocks adopts their salt, so it fills one page after another.
  */
 final class ChildTable {
     private static final int LARGE_LISTING_BYTES = 1 << 20;

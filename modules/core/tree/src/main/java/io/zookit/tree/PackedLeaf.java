@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cell holds the id of the leaf's {@link ChildTable} (27 bits), its walk mark (5 bits), the id of its ACL (16 bits),
  * and a {@link LeafRecord}, which snapshots copy unchanged.
+ *
+ * <p>A leaf is packed if it is persistent, has an ASCII name of up to 255 bytes, and has never had 512 bytes of data,
+ * children or an ACL change. Beyond 32 GiB of cells or 65,535 distinct ACLs, further leaves are objects.
  */
 final class PackedLeaf extends Znode {
     /** The bytes of a cell that precede the record. */

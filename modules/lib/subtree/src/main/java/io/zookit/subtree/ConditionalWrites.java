@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Executes the plans of a batch. Each znode has its own transaction, which fails if another client has written the
  * znode since the comparison. A failure therefore affects only that znode. New znodes first try to share a
  * transaction, which is faster.
+ *
+ * <p>The version does not reveal a znode that was deleted, created again and brought to the same version. A Zookit
+ * leader also checks the czxid, except when the write sets an ACL or about 1 MB of data, or when {@code zkCli.sh} uses
+ * a chroot.
  */
 final class ConditionalWrites {
     /** Above this size, the data has a request of its own, because anything more could exceed {@code jute.maxbuffer}. */

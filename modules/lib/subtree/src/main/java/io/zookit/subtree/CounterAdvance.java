@@ -23,6 +23,8 @@ import java.util.UUID;
  *
  * <p>Zookit raises a counter in one transaction. Other servers advance it only when a child is created, so this class
  * then creates and deletes temporary children, within a budget. Not thread-safe.
+ *
+ * <p>The single transaction requires {@code ADMIN} on the znode. The temporary children appear in the history.
  */
 public final class CounterAdvance {
     /** The default for the number of temporary children. */

@@ -15,6 +15,8 @@ import java.util.UUID;
 /**
  * Finds the writes of a dry run that the server would deny. Only the server can evaluate an ACL, so this class sends
  * transactions that are certain to be aborted after their permission checks. It sends one for each combination of ACLs.
+ *
+ * <p>It does not check quotas, or the permission to raise sequence counters.
  */
 final class PermissionCheck {
     /** A znode that would be created, and its topmost ancestor that would be created too, or itself. */

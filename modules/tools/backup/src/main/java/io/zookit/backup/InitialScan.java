@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first phase of a backup, which reads every znode once, parents first, with pipelined requests. Memory is bounded
  * by the pending requests and the child names of a few znodes.
+ *
+ * <p>If the server can list children with their stats, ephemeral znodes are skipped without being read. Data is never
+ * taken from such a listing, because it lacks ACLs and container and TTL types, and does not distinguish null from
+ * empty data.
  */
 final class InitialScan {
     private static final int REQUESTS_MAX = 1_000;

@@ -24,7 +24,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Writes the znodes of a backup to a running ensemble. The whole file is validated before anything is written. */
+/**
+ * Writes the znodes of a backup to a running ensemble. The whole file is validated before anything is written.
+ *
+ * <p>The server recalculates the usage of restored quotas, and deletes restored containers that once had children and
+ * are now empty. A data version gets no margin if it would then exceed {@link Integer#MAX_VALUE}.
+ */
 public final class Restore {
     private static final long BATCH_BYTES_MAX = 128 * 1024;
     private static final String NOTHING_WRITTEN = "No znodes were written.";
