@@ -39,9 +39,9 @@ final class TwinScenario {
         CUT_OFF_FROM_PEERS,
         CUT_OFF_FROM_CLIENTS,
         SLOW_CLIENT_LINKS,
-        /** All disks are slow while members pause, and further twins connect meanwhile. */
+        /** All disks are slow while members pause, and further twins connect during that time. */
         SLOW_DISKS,
-        /** All clients freeze for good, and a member may pause meanwhile. */
+        /** All clients freeze for good, and a member may pause during that time. */
         FROZEN_CLIENTS,
         /** No outage: the twins mix each kind of read with writes. */
         MIXED_READS
