@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * {@link ChangeListener#missed}. Like a watch, it covers only znodes that the client may read.
  * {@code /zookeeper/config} is excluded, because each server writes it locally.
  *
+ * <p>ZooKeeper before 3.9 sends no zxid with events, so quick changes of one znode may be merged. ZooKeeper before 3.6
+ * has no recursive watches, and the stream ends with {@code UNIMPLEMENTED}.
+ *
  * <p>The stream's <em>position</em> is the zxid up to which it has delivered all changes. While the client is
  * connected, a recursive watch supplies the changes. On each new connection, the stream sets that watch and then
  * requests a replay of the changes after its position. It ignores watch events until the replay arrives, because the

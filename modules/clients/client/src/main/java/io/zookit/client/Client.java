@@ -35,7 +35,12 @@ import org.jspecify.annotations.Nullable;
  * <p>After a connection loss the client reconnects to any server and restores the session with its watches and
  * credentials. A write whose response was lost fails, and {@link ClientException#mayHaveHappened} is true. A read whose
  * response was lost is resent, unless a write was sent after the read. In that case the read fails too, because a
- * resent read could return the effect of that later write.
+ * resent read could return the effect of that later write. A read also fails once it has been the oldest request at
+ * three connection losses.
+ *
+ * <p>Beyond 64 MiB of outstanding requests, further requests fail with {@link ErrorCode#THROTTLED_OP}. Beyond 8 MiB of
+ * undelivered responses and events, the client stops reading until the callback thread catches up. A response above
+ * 64 MiB closes the connection.
  */
 public final class Client implements AutoCloseable {
     /** The version that matches every version. */
@@ -172,7 +177,8 @@ public final class Client implements AutoCloseable {
      * <p>With Zookit servers this holds for every session timeout. Apache ZooKeeper servers keep responding for
      * {@code syncLimit} ticks after they lose contact with the leader, so with those servers the guarantee needs a
      * session timeout of at least 1.5 * ({@code syncLimit} + 1) ticks, and further limits apply: see "Session
-     * certainty" in {@code docs/develop/java-client.md}.
+     * certainty" in {@code docs/develop/java-client.md}. The bound allows for the leader's record of a session, which
+     * can lag by a third of the timeout plus one tick.
      */
     public boolean isSessionCertain() {
         return session.isCertain(sender.now());
@@ -272,7 +278,7 @@ public final class Client implements AutoCloseable {
      *
      * <p>This takes several requests and is not atomic. After a failure, part of the subtree may be gone, whatever
      * {@link ClientException#mayHaveHappened} returns, and the call can be repeated. It fails with {@link ErrorCode#NOT_EMPTY} if other clients
-     * keep creating znodes in the subtree.
+     * keep creating znodes in the subtree during five retries.
      *
      * @throws IllegalArgumentException if the path is the root of the server's tree
      */
@@ -416,6 +422,9 @@ public final class Client implements AutoCloseable {
      * Resumes a stream after a position that {@link ChangeStream#zxid} has returned, in this or another process. If the connected server has not
      * reached that zxid, the stream waits for it to catch up. If the zxid is not part of the ensemble's history, the stream reports
      * {@link ChangeListener#missed} and delivers the whole subtree.
+     *
+     * <p>Only a Zookit server that has not loaded a newer snapshot can detect a zxid that a restore skipped. Other
+     * servers report only the znodes that changed after it. No server can detect a reused zxid.
      */
     public ChangeStream changesSince(String path, long zxid, ChangeListener listener) {
         sender.toServer(path);
@@ -520,7 +529,7 @@ public final class Client implements AutoCloseable {
     /**
      * Like {@link #drain(boolean)}, but only if the connected server is the member with the given id. Prefer this
      * method, because a gateway, a load balancer or a reconnect can lead to any member. Another server does nothing
-     * and responds with {@link ErrorCode#BAD_ARGUMENTS}. Build 4 and earlier respond with
+     * and responds with {@link ErrorCode#BAD_ARGUMENTS}. A server that cannot check the id responds with
      * {@link ErrorCode#UNIMPLEMENTED}.
      */
     public CompletableFuture<Boolean> drain(long serverId, boolean draining) {

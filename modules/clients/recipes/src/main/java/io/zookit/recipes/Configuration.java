@@ -51,6 +51,10 @@ public final class Configuration implements AutoCloseable {
     /**
      * Updates a configuration atomically, without overwriting concurrent updates.
      *
+     * <p>After a lost response, this method reads the znode again. It retries if the write was not executed, and
+     * succeeds if the next version has the intended data and the change is idempotent. Otherwise the outcome is
+     * unknown, as when the change increments a counter or the version has increased by more than one.
+     *
      * @param change computes the new data from the old. It may be called several times and must have no side effects
      * @return the new version
      * @throws ClientException if the update failed, or, with {@link ClientException#mayHaveHappened}, if a response was lost and the outcome cannot

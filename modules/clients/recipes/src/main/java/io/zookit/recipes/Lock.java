@@ -19,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  * fencing token ({@link #token}) with each write, and make the protected resource reject any token below the highest
  * that it has seen.
  *
- * <p>This lock interoperates with Curator and kazoo locks on the same path. {@code docs/reference/recipe-details.md} lists the
- * compatible lock types.
+ * <p>This lock interoperates with Curator and kazoo locks on the same path. {@code docs/develop/recipes.md} lists the
+ * compatible lock types. Each contender has three znodes, such as {@code write-<id>-lock-<n>},
+ * {@code write-<id>-__lock__<n+1>} and {@code write-<id>-__WRIT__<n+2>}. All three count toward znode quotas and appear
+ * in Curator's {@code getParticipantNodes()}.
+ *
+ * <p>The sequence counter of the path is exhausted after about 715 million lock requests. Requests then throw
+ * {@link IllegalStateException} until that znode is deleted. The server does so itself once a container is empty.
  */
 public final class Lock implements AutoCloseable {
     /**

@@ -2,6 +2,27 @@
  * Coordination recipes. Locks, leadership and memberships belong to the client's session and are released when it ends.
  * All recipes continue after a connection loss, and a blocking call fails after five attempts at the same request.
  * Blocking methods must not be called on the client's callback thread.
+ *
+ * <p>A request above the server's {@code jute.maxbuffer} uses up the five attempts, and the session stays usable. A
+ * lost race with another client does not count as an attempt. Releases and the reads for listeners are retried in the
+ * background until the session ends, at intervals that grow to 30 seconds.
+ *
+ * <p>If the client has never been connected, calls that join or wait for something keep waiting until their timeout, if
+ * they have one. Other calls fail after five session timeouts.
+ *
+ * <p>Unless the caller passes an ACL, a new znode copies its parent's, which costs one more request. Participants get
+ * the further permissions that the recipe needs: DELETE on a parent, DELETE and WRITE on a barrier or a counter, and
+ * CREATE on a queue item. Servers hide the hashes of {@code digest} entries from clients without ADMIN permission:
+ *
+ * <ul>
+ *   <li>If one hidden user alone may create children, {@code auth} replaces that user.
+ *   <li>Hidden administrators are omitted if the other users can work without them.
+ *   <li>If {@code world:anyone} has the necessary permissions, all hidden entries are omitted.
+ *   <li>Otherwise, or if the ACL is unreadable, the call fails.
+ * </ul>
+ *
+ * <p>Except in the first case, lock entries and other ephemeral znodes without data get {@code world:anyone:r} instead,
+ * and the call succeeds.
  */
 @NullMarked
 package io.zookit.recipes;

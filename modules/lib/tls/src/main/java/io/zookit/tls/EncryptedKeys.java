@@ -18,6 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Decrypts PKCS#8 keys. The JDK supports PBES2 (RFC 8018) only with AES-128 and AES-256, but {@code openssl req} uses
  * Triple DES, so this class reads the PBES2 parameters and combines the JDK's PBKDF2 with the cipher that the
  * parameters specify.
+ * The ciphers are AES-CBC and Triple DES. {@code PBE-SHA1-3DES} also works; scrypt does not.
  */
 final class EncryptedKeys {
     private static final String PBES2 = "1.2.840.113549.1.5.13";

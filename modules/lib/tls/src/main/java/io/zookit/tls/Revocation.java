@@ -20,6 +20,7 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * Settings for certificate revocation checks. The URLs come from the certificate, and a handshake blocks until those
  * servers respond.
+ * With {@code crl}, the security property {@code ocsp.enable} also enables OCSP.
  *
  * @param lists whether to check certificate revocation lists (CRLs)
  * @param online whether to check with OCSP

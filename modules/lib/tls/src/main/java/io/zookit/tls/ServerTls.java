@@ -233,7 +233,7 @@ public final class ServerTls {
     }
 
     /**
-     * Creates a server-mode engine for one connection.
+     * Creates a server-mode engine for one connection. With reverse DNS lookups, TLS sessions are not resumed.
      *
      * @param client the remote address
      */

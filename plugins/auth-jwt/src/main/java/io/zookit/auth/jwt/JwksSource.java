@@ -25,7 +25,10 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a JSON Web Key Set from a file or a URL. The CA and token files are read each time, because Kubernetes rotates them. */
+/**
+ * Reads a JSON Web Key Set of up to 1 MiB from a file or a URL. Redirects are followed only from HTTPS to HTTPS. The CA
+ * and token files are read each time, because Kubernetes rotates them.
+ */
 final class JwksSource {
     private static final int BYTES_MAX = 1 << 20;
     private static final String SAFE_URL =

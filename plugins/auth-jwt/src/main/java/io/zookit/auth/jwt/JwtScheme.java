@@ -25,7 +25,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a signed token into the identities {@code user} and {@code @group}, which last until the token expires. */
+/**
+ * Turns a signed token into the identities {@code user} and {@code @group}, which last until the token expires. A user
+ * name cannot start with {@code @}, and {@code auth:} in a new ACL expands to the user only.
+ *
+ * <p>A token has at most 64 KiB, and names the {@code kid} of its key if that has one. Keys and URLs in its header are
+ * never used. If its key is published late, or again after a withdrawal, the server closes the connection, so that the
+ * client resends the token and regains access.
+ */
 record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenLog ignored)
         implements AuthScheme, Lifecycle {
     static final String DEFAULT_GROUPS_CLAIM = "groups";
