@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * Writes a leader's snapshot to the storage. The snapshot is durable when {@link #end} returns. If the transfer stops
  * before then, the storage is unchanged. The snapshot may be fuzzy, that is, contain the effects of some later
  * transactions. The leader sends those transactions again, and replaying them is harmless.
+ *
+ * <p>A learner that has data loads the snapshot from its storage afterward. It keeps its old znodes until then, and
+ * releases them before it loads the new ones, because its heap may not hold both.
  */
 final class SnapshotReceiver implements Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);

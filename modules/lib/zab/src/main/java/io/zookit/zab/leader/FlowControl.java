@@ -12,6 +12,13 @@ import io.zookit.zab.tracker.MembershipTracker;
  * <p>Commits wait for a lagging member while it is catching up, because disconnecting it would also disconnect its
  * clients. They do not wait for a paused member, whose transactions are queued for as long as the leader has free memory.
  * A follower that the quorum needs sets the pace by its acknowledgements, and is never disconnected here.
+ *
+ * <p>A member is <em>paused</em> when it has confirmed nothing for a tenth of a tick. After it resumes, writes proceed
+ * at half of its speed until it has caught up. If no memory is left for it, it is disconnected after half a tick of
+ * silence. Both times grow by a second for every 16 MB that it must receive before it can confirm anything.
+ *
+ * <p>A member that is still receiving is disconnected when commits have been blocked for {@code syncLimit} longer than
+ * they have been unblocked. A lagging server outside the membership is disconnected at once.
  */
 final class FlowControl {
     /** The interval at which a wait is reconsidered if no message arrives. */

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A voter is <em>slow</em> after half of {@code syncLimit} without progress. Slow voters are not counted on as
  * replacements, because disks that stall together do not reach the limit at the same instant.
+ *
+ * <p>A member whose backlog of unlogged transactions is full cannot keep up with the quorum. A leader then slows down
+ * to the speed of its disk, or steps down after half a tick if its followers are much faster. A learner stops reading:
+ * its reads become stale, requests may wait for their leases, and it may leave the quorum after {@code syncLimit}.
  */
 final class StalledVoters {
     /**

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * to the voters. This class synchronizes an observer from the follower's history, passes on every commit, and relays
  * the observer's requests and the leader's responses. An observer that connects early waits until the follower has
  * synchronized with the leader.
+ *
+ * <p>Commits never wait for such an observer. One that lags by more than the memory for replication is disconnected.
  */
 final class ObserverMaster implements BroadcastState {
     private final NodeClock clock;
