@@ -19,7 +19,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Describes sessions as this member sees them. Not thread-safe; used only by the state thread. */
+/**
+ * Describes sessions as this member sees them. Not thread-safe; used only by the state thread.
+ *
+ * <p>The request rate includes pings, and covers about 10 to 20 seconds. Behind a trusted gateway, the address is the
+ * client's. A disconnected session that owns ephemeral znodes has its last user and address.
+ */
 final class SessionReports {
     private static final int PAGE_ROWS_MAX = 400;
     private static final int PAGE_SCANNED_MAX = 10_000;

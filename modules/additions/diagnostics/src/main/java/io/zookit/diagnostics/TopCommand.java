@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code top} command, which lists the paths, clients and users with the highest load. Apache ZooKeeper has no such
  * command.
+ *
+ * <p>Each ranking is a field such as {@code paths_by_requests_per_second}. Bytes include requests and responses, and
+ * the user {@code world:anyone} represents all unauthenticated clients.
  */
 final class TopCommand {
     private static final int COUNT = 10;

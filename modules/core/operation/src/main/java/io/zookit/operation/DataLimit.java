@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>creating sessions, so that an operator can connect and delete data.
  * </ul>
  *
+ * <p>A leader counts only the ephemeral znodes that it has admitted since it started, so every voter can grant that
+ * reserve once after each restart.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class DataLimit {

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * <p>{@link #close} writes all pending output, shuts down the output side, and discards input until the peer closes
  * too. Closing a socket with unread bytes would send a reset, which can overtake the last response. If the peer does
  * not close in time, the connection is aborted.
+ *
+ * <p>A client may close its output and then wait for a response, as with four-letter commands. With epoll, its
+ * remaining input (at most the socket's receive buffer) is then read at once, even if reading is paused.
  */
 final class NettyConnection implements Connection, ChannelFutureListener, InboundBufferBudget.Reader {
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);

@@ -11,6 +11,8 @@ import io.netty.util.UncheckedBooleanSupplier;
  * For fairness each connection reads once per cycle; data left in the socket is reported again in the next cycle.
  *
  * <p>The first handler of the channel must not keep a reference to the buffer after a read.
+ *
+ * <p>Allocating a new buffer from Netty's adaptive allocator for each read would be more expensive.
  */
 final class ReceiveBuffer implements RecvByteBufAllocator, RecvByteBufAllocator.ExtendedHandle {
     private final ByteBuf buffer;

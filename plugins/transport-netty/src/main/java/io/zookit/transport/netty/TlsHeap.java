@@ -4,7 +4,12 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** The heap that TLS adds to a connection. {@code TlsHeapTest} compares these estimates with measurements. */
+/**
+ * The heap that TLS adds to a connection. {@code TlsHeapTest} compares these estimates with measurements.
+ *
+ * <p>The test measures the heap after full collections, with the JDK's client. A connection on a port with TLS is
+ * charged for a handshake until that is complete, or until its first byte shows plaintext.
+ */
 final class TlsHeap {
     /** The most that a connection holds at any step of an ordinary handshake. */
     static final int HANDSHAKE_BYTES = 20 << 10;

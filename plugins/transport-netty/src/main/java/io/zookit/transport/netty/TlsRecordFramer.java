@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * complete record at a time, and none while a handshake task is running, so it never has to buffer input. This class
  * buffers the remaining bytes, which count against the memory limit for partially received requests.
  *
+ * <p>Netty's handler closes a connection that has more than 64 KiB of unsent responses to TLS key updates, counting 256
+ * bytes extra for each.
+ *
  * <p>Not thread-safe; used only by the channel's event loop.
  */
 final class TlsRecordFramer extends ChannelDuplexHandler {

@@ -4,7 +4,14 @@ import io.zookit.spi.consensus.EnsembleFacts;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code mntr} command, which prints all metrics. */
+/**
+ * The {@code mntr} command, which prints all metrics.
+ *
+ * <p>Each line has {@code zk_NAME}, a tab and the value. In a name that is derived from a path, each character other
+ * than a letter, digit, dot, hyphen or underscore becomes an underscore, and metrics whose names become identical are
+ * combined. A summary has the prefixes {@code avg_}, {@code min_}, {@code max_}, {@code cnt_} and {@code sum_}, and
+ * some have {@code p50_} to {@code p999_}. Summaries cover the time since startup or the last {@code srst}.
+ */
 final class MntrCommand implements FourLetterCommand {
     @Override
     public String name() {

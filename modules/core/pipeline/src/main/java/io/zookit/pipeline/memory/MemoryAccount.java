@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * proposals and output. Each kind has its own limit, because a request can be released only if there is memory for its
  * proposal and its response. Plugins charge what they hold on behalf of clients, which reduces the free memory.
  *
+ * <p>The limits for requests, proposals and output each admit one item that exceeds them. The temporary objects of the
+ * request that is executing are not charged.
+ *
  * <p>The methods for connections, for plugins and for admitting requests are thread-safe. All others are used only by the state
  * thread.
  */

@@ -10,8 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * already the state thread, that thread runs the work instead. One pass through all pending work is a <em>cycle</em>.
  *
  * <p>A dedicated state thread would have to be woken for each request that arrives on an idle server. Avoiding that
- * hand-off reduces the CPU time of a get with one request in flight from 17 us to between 6 and 7 us, and that of a set
- * from 46 us to between 34 and 41 us. With 512 requests in flight there is no difference.
+ * hand-off saves CPU time when one request is in flight, and makes no difference under a pipelined load.
  *
  * <p>After syncing the log to disk, the log thread schedules the next cycle on a transport thread, because applying
  * transactions on the log thread would delay the next sync. In an ensemble, the thread that delivers a commit to an

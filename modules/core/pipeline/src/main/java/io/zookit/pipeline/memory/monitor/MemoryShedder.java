@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
  * The last defense: closes the largest connections when the heap is about to overflow. The data limit normally prevents that.
  * It cannot on an observer, under an Apache ZooKeeper leader, if it is disabled, or if the account is wrong.
  *
+ * <p>It acts when data and clients reach into the garbage collector's share. It also acts, and logs an error, when a
+ * full collection leaves 92% of the heap in use. ZGC and Shenandoah have no such collections.
+ *
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class MemoryShedder implements TimedTask {
