@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * move, the relay closes the client's connection instead. Every frame that the client receives comes from a member, including ping responses.
  *
  * <p>The relay keeps its member connection until a candidate has accepted the session, and never closes the client's connection while it has one. A
- * client therefore keeps its connection whenever it would have done so without the relay.
+ * client therefore keeps its connection as it would without the relay; the package documentation lists exceptions.
  *
  * <p>Frames include their length prefix. Times are milliseconds of one monotonic clock. Not thread-safe.
  *

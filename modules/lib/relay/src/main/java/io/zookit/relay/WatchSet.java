@@ -9,7 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The watches of a session: for each path, a bit mask of watch kinds. */
+/**
+ * The watches of a session: for each path, a bit mask of watch kinds.
+ *
+ * <p>A member removes a one-time watch without an event if the client may not read the change. The relay cannot see
+ * that and restores the watch, as the client itself does when it reconnects.
+ */
 final class WatchSet {
     static final int DATA = 1;
     static final int CHILD = 2;

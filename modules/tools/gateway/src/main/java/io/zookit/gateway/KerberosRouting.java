@@ -10,6 +10,8 @@ import java.util.Optional;
 /**
  * Finds the member that can accept a Kerberos login for a per-host principal. The service ticket in the first SASL token names the principal in
  * clear text, with each of its parts as a DER GeneralString.
+ *
+ * <p>The gateway moves the session to that member first. The login fails if the session cannot move at that moment.
  */
 final class KerberosRouting {
     private static final char GENERAL_STRING = 0x1b;

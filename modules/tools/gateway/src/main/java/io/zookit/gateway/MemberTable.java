@@ -10,7 +10,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The known members, and the choice of one for a connection. A connection's number determines its home member. */
+/**
+ * The known members, and the choice of one for a connection. A connection's number determines its home member, to which
+ * the session returns after two consecutive queries have found that member serving.
+ */
 final class MemberTable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberTable.class);
     private static final int FAILED_MILLIS = 1_000;

@@ -4,7 +4,10 @@ import io.zookit.relay.CloseCause;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Passes bytes through unchanged, for a four-letter command or for a session on a server without gateway support. */
+/**
+ * Passes bytes through unchanged, for a four-letter command or for a session on a server without gateway support. The
+ * client of a four-letter command cannot choose the member that responds.
+ */
 final class PlainProxy implements Upstream {
     private static final int RESPONSE_TIMEOUT_MILLIS = 10_000;
 
