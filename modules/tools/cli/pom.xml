@@ -171,13 +171,8 @@
                     <exclude>**/PartialRequestsTest.java</exclude>
                 </excludes>
             </resource>
-            <!-- For check-config. -->
             <resource>
-                <directory>../../../docs/reference</directory>
-                <targetPath>io/zookit/cli/config</targetPath>
-                <includes>
-                    <include>upgrade-steps.md</include>
-                </includes>
+                <directory>src/main/resources</directory>
             </resource>
         </resources>
     </build>

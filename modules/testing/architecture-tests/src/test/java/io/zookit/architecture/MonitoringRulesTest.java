@@ -3,9 +3,13 @@ package io.zookit.architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +21,10 @@ class MonitoringRulesTest {
     private static final Path FILES = ROOT.resolve("deploy/monitoring");
     private static final Pattern EXPRESSION_IN_JSON = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Pattern EXPRESSION_IN_YAML = Pattern.compile("(?m)^ +expr: '([^']*)'$");
-    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (`[^|]*) \\|");
+    private static final Path CATALOG =
+            ROOT.resolve("modules/core/monitoring/src/main/resources/io/zookit/monitoring/metrics/metrics.txt");
+    private static final Pattern MEASURED = Pattern.compile("(?m)^(\\w+)\\S* (\\w+) (?!Always 0|Has no series)(.+)$");
+    private static final String MARKER = "<!-- MonitoringRulesTest generates the next two sections. -->\n";
     private static final Pattern NAME = Pattern.compile("(?<![\\w.])[a-z][a-z0-9_]*");
     /** Labels, lengths of time, and lists of labels. */
     private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
@@ -45,8 +52,7 @@ class MonitoringRulesTest {
 
     /** The metrics of the server, and those of its process, of which some are put together from a beginning and an end. */
     private static boolean exists(String name) {
-        String catalogue = SourceTree.textOf(
-                ROOT.resolve("modules/core/monitoring/src/main/resources/io/zookit/monitoring/metrics/metrics.txt"));
+        String catalogue = SourceTree.textOf(CATALOG);
         String process = SourceTree.textOf(ROOT.resolve(
                 "plugins/metrics-prometheus/src/main/java/io/zookit/metrics/prometheus/ProcessMetrics.java"));
         String gateway = SourceTree.textOf(
@@ -92,11 +98,35 @@ class MonitoringRulesTest {
         assertEquals(Set.of(), wrong);
     }
 
+    /** Generates the middle of the metrics page. It describes the metrics of the alerts and the dashboard, and names the others. */
     @Test
-    void docsListOnlyExistingMetrics() {
-        String page = SourceTree.textOf(ROOT.resolve("docs/reference/metrics.md"));
-        String metrics = page.substring(0, page.indexOf("\n## JMX\n"));
-        assertKnown(namesIn(FIRST_CELL, metrics), 50);
+    void thePageMatchesTheCatalog() throws IOException {
+        Set<String> used = namesIn(EXPRESSION_IN_YAML, SourceTree.textOf(FILES.resolve("alerts.yml")));
+        used.addAll(namesIn(EXPRESSION_IN_JSON, SourceTree.textOf(FILES.resolve("dashboard.json"))));
+        Map<String, String> rows = new TreeMap<>();
+        Map<String, Set<String>> othersByType = new TreeMap<>();
+        for (Matcher metric = MEASURED.matcher(SourceTree.textOf(CATALOG)); metric.find(); ) {
+            String name = metric.group(2);
+            if (used.contains(name) || used.contains(name + "_sum") || used.contains(name + "_count")) {
+                rows.put(name, "| `" + name + "` | " + metric.group(3) + " |\n");
+            } else {
+                othersByType
+                        .computeIfAbsent(metric.group(1), absent -> new TreeSet<>())
+                        .add("`" + name + "`");
+            }
+        }
+        String actual = SourceTree.textOf(ROOT.resolve("docs/reference/metrics.md"));
+        StringBuilder page = new StringBuilder(actual.substring(0, actual.indexOf(MARKER)) + MARKER);
+        page.append("\n## Metrics of the alerts and the dashboard\n\n| Metric | Meaning |\n| --- | --- |\n");
+        rows.values().forEach(page::append);
+        page.append("\n## Other metrics\n");
+        othersByType.forEach((type, names) -> page.append(
+                "\nOf type " + type + ":\n" + String.join(", ", names).replaceAll("(.{100,}?) ", "$1\n") + ".\n"));
+        page.append(actual.substring(actual.indexOf("\n## JMX\n")));
+        Files.writeString(Path.of("target/metrics.md"), page);
+        assertTrue(
+                actual.contentEquals(page),
+                "The page is out of date. Run: cp modules/testing/architecture-tests/target/metrics.md docs/reference/metrics.md");
     }
 
     @Test

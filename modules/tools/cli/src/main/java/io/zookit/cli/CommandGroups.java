@@ -34,26 +34,20 @@ final class CommandGroups implements IHelpSectionRenderer {
             "zkTool.sh help" lists all commands, and "zkTool.sh help COMMAND" the options.
             """;
 
-    private record Group(String heading, List<String> commands) {}
+    record Group(String heading, List<String> commands) {}
 
-    private static final List<Group> GROUPS = List.of(
+    static final List<Group> GROUPS = List.of(
             new Group("Monitor a running ensemble", List.of("status", "session", "owner", "top", "slow")),
             new Group("Change a running ensemble", List.of("move-leader", "drain", "member", "reload")),
             new Group("Undo a mistake", List.of("history", "read", "export", "recover", "undelete")),
             new Group("Back up, restore and free disk space", List.of("backup", "restore", "purge")),
             new Group("Configure a server", List.of("check-config", "shadow", "keys", "plugin")),
-            new Group("Read single data files", List.of("log", "snapshot", "compare", "subtree")),
             new Group(
-                    "Inspect and change a data directory (stop the server first)",
-                    List.of(
-                            "verify",
-                            "summary",
-                            "dump",
-                            "convert",
-                            "stored-membership",
-                            "resync",
-                            "force-quorum",
-                            "salvage")));
+                    "Inspect and verify data",
+                    List.of("verify", "summary", "dump", "log", "snapshot", "compare", "subtree")),
+            new Group(
+                    "Change a data directory (stop the server first)",
+                    List.of("convert", "stored-membership", "resync", "force-quorum", "salvage")));
 
     @Override
     public String render(Help help) {

@@ -6,7 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The {@code cp} command, which copies a subtree. */
-@Command(name = "cp", description = "Copies a subtree, except for ephemeral znodes. Deletes nothing.")
+@Command(
+        name = "cp",
+        description = "Copies a subtree, except for ephemeral znodes. Deletes nothing.",
+        footer = TransferCommand.COPY_RULES)
 final class CopyCommand extends TransferCommand {
     @Option(names = "-f", description = "Overwrite existing znodes.")
     boolean replaces;

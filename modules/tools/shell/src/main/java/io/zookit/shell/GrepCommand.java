@@ -10,9 +10,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code grep} command, which searches the data of znodes. */
-@Command(name = "grep", description = "Searches the data of znodes, line by line.")
+@Command(name = "grep", description = "Searches the data of znodes, line by line. Exits with 1 if nothing matches.")
 final class GrepCommand extends ExtendedCommand {
-    @Parameters(index = "0", paramLabel = "pattern", description = "A regular expression.")
+    @Parameters(index = "0", paramLabel = "pattern", description = "A Java regular expression.")
     String pattern = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "path", description = "The root of the subtree.")

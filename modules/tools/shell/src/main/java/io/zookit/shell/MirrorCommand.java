@@ -9,7 +9,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "mirror",
         description =
-                "Creates, changes and deletes znodes so that the target matches the source. Ignores ephemeral znodes.")
+                "Creates, changes and deletes znodes so that the target matches the source. Ignores ephemeral znodes.",
+        footer = TransferCommand.COPY_RULES)
 final class MirrorCommand extends TransferCommand {
     @Option(names = "-n", description = "Dry run: print only the number of affected znodes.")
     boolean dry;

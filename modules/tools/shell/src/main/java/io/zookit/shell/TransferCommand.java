@@ -11,6 +11,15 @@ import picocli.CommandLine.Parameters;
 abstract class TransferCommand extends ExtendedCommand {
     private static final String NAMES = "/path, host:port/path or file:name.";
 
+    static final String COPY_RULES =
+            "Data, ACLs and sequence counters are copied, but not versions or node types. If the target is"
+                    + " not Zookit, or you lack ADMIN, a counter is raised just above the copied children by creating"
+                    + " and deleting at most a million temporary children. Source and target must not overlap; the check"
+                    + " may create a temporary ephemeral znode at the target. If a znode cannot be written, the others"
+                    + " are copied, nothing is deleted, and the command fails. An exported file is readable only by its"
+                    + " owner. An import ignores a byte order mark, blank lines, carriage returns and trailing white"
+                    + " space.";
+
     @Parameters(index = "0", paramLabel = "source", description = NAMES)
     String source = "";
 

@@ -42,9 +42,24 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "purge",
-        description =
-                "Delete all but the newest valid snapshots, and the transaction logs that only the deleted ones need."
-                        + " Works on the local files in PLACE, or else on all members, which requires the superuser.",
+        description = {
+            "Delete old snapshots, and the transaction logs that only they need.",
+            "Works on the local files in PLACE, or else on all members, which requires the superuser. Without"
+                    + " -n and --reclaim, the members apply their configured retention. Both options delete history."
+                    + " --reclaim takes a snapshot and deletes everything before it."
+        },
+        footer = {
+            "Members purge one after another, even if their automatic purging is off. The command exits with"
+                    + " 1 if one is missing or fails. While there are fewer than COUNT valid snapshots, the whole log is"
+                    + " kept, because recovery from a corrupt snapshot needs it.",
+            "With PLACE, --reclaim requests the snapshot through the file snapshot-request in dataDir, and"
+                    + " needs no superuser. If none is taken, it keeps the newest valid snapshot and its log, and exits"
+                    + " with 1.",
+            "The storage files begins a new log file only after further writes, so --reclaim also sends"
+                    + " writes that change nothing. If PLACE is a directory, or the server requires SASL, pass --server"
+                    + " and the client settings for them. The storage mapdb keeps its current log file, which has the"
+                    + " size preAllocSize."
+        },
         mixinStandardHelpOptions = true)
 public final class PurgeCommand extends ToolCommand {
     private static final int RETAINED_MIN = 3;
@@ -78,7 +93,8 @@ public final class PurgeCommand extends ToolCommand {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Without PLACE: confirm the deletion of the history of all members.")
+            description = "Without PLACE: confirm the deletion of the history of all members. Required for --reclaim on"
+                    + " several members, and for -n or --reclaim with neither --server nor --member.")
     private boolean yes;
 
     @Mixin

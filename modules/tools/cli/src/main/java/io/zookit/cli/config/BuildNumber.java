@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.zip.ZipEntry;
@@ -19,13 +20,16 @@ final class BuildNumber implements ITypeConverter<Integer> {
     /** The commits of the released builds, in order. */
     private static final List<String> COMMITS = List.of("550ac27", "8e8a143", "9e86e2c", "7470459");
 
+    /** The builds of the releases that have a version of their own. */
+    private static final Map<String, Integer> VERSIONS = Map.of("1.0.0", 5);
+
     @Override
     public Integer convert(String argument) throws IOException {
         int build = resolve(argument);
         int current = UpgradeSteps.load().currentBuild();
         if (build > current) {
             throw new TypeConversionException("build " + build + " is newer than this build, " + current
-                    + ". To downgrade, see docs/operate/upgrading.md of the newer build");
+                    + ". To downgrade, see docs/reference/upgrade-steps.md of the newer build");
         }
         return build;
     }
@@ -38,6 +42,10 @@ final class BuildNumber implements ITypeConverter<Integer> {
         Optional<Path> server = argument.isEmpty() ? Optional.empty() : jar(lib, "server");
         if (server.isPresent()) {
             return installed(lib, server.get());
+        }
+        Integer released = VERSIONS.get(argument);
+        if (released != null) {
+            return released;
         }
         for (int i = 0; i < COMMITS.size(); i++) {
             if (argument.toLowerCase(Locale.ROOT).matches(COMMITS.get(i) + "[0-9a-f]*")) {

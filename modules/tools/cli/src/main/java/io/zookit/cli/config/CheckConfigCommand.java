@@ -29,8 +29,13 @@ import picocli.CommandLine.Parameters;
             "Validate a zoo.cfg as startup does, and print each finding with its file and line.",
             "Run it on the server's machine, as the server's user. A server may be running."
         },
-        footer =
-                "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, 2 it would not start.",
+        footer = {
+            "The check covers plugins, key stores, JAAS logins, listen addresses and the files that a restart"
+                    + " needs, and applies the zookeeper.* properties and the heap size of SERVER_JVMFLAGS. It does not"
+                    + " report ports that another process holds. While a server runs, it does not compare the data of"
+                    + " different storages.",
+            "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, 2 it would not start."
+        },
         mixinStandardHelpOptions = true)
 public final class CheckConfigCommand extends ToolCommand {
     /** A password inside another value, such as a database URL. */
@@ -48,13 +53,14 @@ public final class CheckConfigCommand extends ToolCommand {
             names = "--config-only",
             description =
                     "Validate only the file and its plugins. Skip data directories, listen addresses, the session secret and the"
-                            + " JAAS section for clients.")
+                            + " JAAS section for clients. A member's myid and key stores are still read.")
     private boolean configOnly;
 
     @Option(
             names = "--skip-data-size",
             description =
-                    "Do not load the stored data to compare it with limits.dataBytes, which needs as much memory as the server.")
+                    "Do not load the stored data to compare it with limits.dataBytes, which needs as much memory as the server,"
+                            + " and temporary disk space for the recent log.")
     private boolean skipDataSize;
 
     @Option(names = "--effective", description = "Also print each value in effect and its origin. Secrets are masked.")
@@ -62,15 +68,16 @@ public final class CheckConfigCommand extends ToolCommand {
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Also print the memory budget, and the differences from ZooKeeper if its data is absent.")
+            description = "Also print the memory budget, the informational upgrade steps, and the differences from"
+                    + " ZooKeeper if its data is absent.")
     private boolean verbose;
 
     @Option(
             names = "--upgrade-from",
             paramLabel = "OLD",
             converter = BuildNumber.class,
-            description =
-                    "Also print the upgrade steps that can apply. OLD is the directory or the build number of the installation that you replace.")
+            description = "Also print the upgrade steps that can apply, which do not affect the exit code. OLD is the"
+                    + " directory, the version or the build number of the installation that you replace.")
     private @Nullable Integer oldBuild;
 
     @Override
@@ -112,7 +119,7 @@ public final class CheckConfigCommand extends ToolCommand {
                     .forEach(entry -> out.println(entry.key() + "=" + masked(entry) + "  # " + origin(entry)));
         }
         if (oldBuild != null && config.entry("config.file").isPresent()) {
-            UpgradeSteps.load().print(oldBuild, config, out);
+            UpgradeSteps.load().print(oldBuild, config, verbose, out);
         }
         return report(problems, check.joinProblems(), out);
     }

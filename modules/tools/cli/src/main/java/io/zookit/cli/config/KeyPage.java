@@ -7,11 +7,14 @@ import io.zookit.config.ValueForm;
 import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.Setting;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 
 /** Generates the configuration reference in Markdown: the server's keys, then the settings of the installed plugins. */
 final class KeyPage {
@@ -24,11 +27,12 @@ final class KeyPage {
 
             The file has Apache ZooKeeper's format, with one `key=value` per line.
 
-            - A key that has a system property can also be set with `-D` in `SERVER_JVMFLAGS`. The file takes precedence over properties
-              that start with `zookeeper.`; the other properties take precedence over the file.
+            - A key can also be set as `-Dzookeeper.KEY` in `SERVER_JVMFLAGS`, unless it is marked *File only*. The file takes precedence.
+              A key that is marked *No prefix* is set as `-DKEY`, which takes precedence over the file.
             - An unknown key is reported with its line and the closest known name. It fails startup if `config.strict=true`, or if it
               starts with one of Zookit's own prefixes, such as `plugin.`.
-            - Use the boolean values that a description lists. Any other value is interpreted as ZooKeeper interprets it, with a warning.
+            - Write a boolean like its default: `true` or `false`, or else `yes` or `no`. Any other value is interpreted as ZooKeeper
+              interprets it, with a warning.
             """;
 
     /** The keys that most installations set. */
@@ -53,11 +57,13 @@ final class KeyPage {
             "plugin.storage");
 
     private final List<DeclaredSettings> plugins;
-    private final Map<String, List<String>> settingsByAlias = new TreeMap<>();
+    private final Set<String> aliases = new HashSet<>();
+    private final Map<String, String> firstByDescription = new HashMap<>();
     private final StringBuilder page = new StringBuilder(INTRODUCTION);
 
     private KeyPage(List<DeclaredSettings> plugins) {
         this.plugins = plugins;
+        plugins.forEach(plugin -> plugin.settings().forEach(setting -> aliases.addAll(setting.aliases())));
     }
 
     /**
@@ -67,24 +73,11 @@ final class KeyPage {
      */
     static String markdown(List<DeclaredSettings> plugins) {
         KeyPage page = new KeyPage(plugins);
-        page.collectAliases();
         page.addCommon();
         KeyCatalogue.groups().forEach(page::addGroup);
         page.addPlugins();
         page.addIgnored();
         return page.page.toString();
-    }
-
-    private void collectAliases() {
-        for (DeclaredSettings plugin : plugins) {
-            for (Setting setting : plugin.settings()) {
-                for (String alias : setting.aliases()) {
-                    settingsByAlias
-                            .computeIfAbsent(alias, absent -> new ArrayList<>())
-                            .add(code(name(plugin, setting)));
-                }
-            }
-        }
     }
 
     private void addCommon() {
@@ -102,15 +95,11 @@ final class KeyPage {
     private void addGroup(String title, List<Key> keys) {
         List<Key> used = keys.stream().filter(key -> !isIgnored(key)).toList();
         if (!used.isEmpty()) {
-            addHead("## " + title, "Key", "Default", "Description", "System property", "Plugin settings");
+            page.append("\n## " + title + "\n");
+            addHead("Key");
         }
         for (Key key : used) {
-            addRow(
-                    code(key.name()),
-                    code(key.defaultValue()),
-                    description(key),
-                    code(key.propertyName()),
-                    String.join(", ", settingsByAlias.getOrDefault(key.name(), List.of())));
+            addRow(code(key.name()), code(key.defaultValue()), description(key));
         }
     }
 
@@ -120,31 +109,45 @@ final class KeyPage {
                 ## Appendix: ignored keys
 
                 These keys are accepted with any value, so that existing files keep working. The server logs a note for each one in the file.
+
                 """);
-        KeyCatalogue.groups().forEach((title, keys) -> {
-            List<Key> ignored = keys.stream().filter(this::isIgnored).toList();
-            if (!ignored.isEmpty()) {
-                addHead("### " + title, "Key", "Purpose in ZooKeeper", "Ignored because");
-            }
-            for (Key key : ignored) {
-                addRow(
-                        code(key.name()),
-                        key.meaning(),
-                        key.effect() == Effect.NONE ? key.reason() : "no installed plugin uses it");
-            }
+        addRow("Keys", "Ignored because");
+        addRow("---", "---");
+        Map<String, List<Key>> byReason = new LinkedHashMap<>();
+        KeyCatalogue.groups().values().stream()
+                .flatMap(List::stream)
+                .filter(this::isIgnored)
+                .forEach(key -> {
+                    String reason = key.effect() == Effect.NONE ? key.reason() : "no installed plugin uses it";
+                    byReason.computeIfAbsent(reason, absent -> new ArrayList<>())
+                            .add(key);
+                });
+        byReason.forEach((reason, keys) -> {
+            // A reason for a single key may refer to its purpose.
+            String purpose = keys.size() == 1 ? ": " + keys.get(0).meaning() : "";
+            addRow(codes(keys.stream().map(Key::name).toList()) + purpose, reason);
         });
     }
 
     private boolean isIgnored(Key key) {
-        return (key.effect() == Effect.NONE || key.effect() == Effect.PLUGIN)
-                && !settingsByAlias.containsKey(key.name());
+        return (key.effect() == Effect.NONE || key.effect() == Effect.PLUGIN) && !aliases.contains(key.name());
     }
 
-    private static String description(Key key) {
+    private String description(Key key) {
         String refusal = key.effect() == Effect.REFUSED
                 ? " Any value but the default fails startup, because " + key.reason() + "."
                 : "";
-        return key.meaning() + refusal + (key.isOurs() ? " Zookit only." : "") + unit(key.form());
+        String property = key.propertyName();
+        String spelling = property.equals(key.name())
+                ? " No prefix."
+                : property.isEmpty() && !KeyCatalogue.isOwn(key.name()) ? " File only." : "";
+        return once(key.name(), key.meaning()) + unit(key) + refusal + (key.isOurs() ? " Zookit only." : "") + spelling;
+    }
+
+    /** Returns a description, or a reference to the first key that has it. Each TLS port has the same keys. */
+    private String once(String name, String description) {
+        String first = firstByDescription.putIfAbsent(description, name);
+        return first == null ? description : "Like " + code(first) + ".";
     }
 
     private void addPlugins() {
@@ -152,27 +155,35 @@ final class KeyPage {
 
                 ## Plugin settings
 
-                A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected. Most settings are another name for a key
-                above, and are listed in its row. The key applies to every plugin, and the setting overrides it for one. These are the others.
+                A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected.
+
+                A plugin that uses a key above also has a setting that overrides the key for that plugin. Its name is the key, as in
+                `storage.mapdb.forceSync`, with `ssl.quorum.` and `metricsProvider.ssl.` shortened to `ssl.`. The exceptions are listed as *Other names*.
                 """);
         for (DeclaredSettings plugin : plugins) {
             List<Setting> own = plugin.settings().stream()
-                    .filter(setting -> !isListedWithItsKey(setting))
+                    .filter(setting -> !isStandard(setting))
                     .toList();
+            List<String> renamed = plugin.settings().stream()
+                    .filter(setting -> isStandard(setting) && !isNamedLikeItsKey(setting))
+                    .map(setting -> code(setting.name()) + " (" + codes(setting.aliases()) + ")")
+                    .toList();
+            if (!own.isEmpty() || !renamed.isEmpty()) {
+                page.append("\n### " + plugin.kind().word() + " " + plugin.id() + "\n");
+            }
             if (!own.isEmpty()) {
-                addHead(
-                        "### " + plugin.kind().word() + " " + plugin.id(),
-                        "Setting",
-                        "Standard key",
-                        "Default",
-                        "Description");
+                addHead("Setting");
             }
             for (Setting setting : own) {
+                String name = plugin.kind().word() + "." + plugin.id() + "." + setting.name();
+                String also = setting.aliases().isEmpty() ? "" : " Also set by " + codes(setting.aliases()) + ".";
                 addRow(
-                        code(name(plugin, setting)),
-                        codes(setting.aliases()),
+                        code(name),
                         code(Objects.requireNonNullElse(setting.defaultValue(), "")),
-                        setting.description());
+                        once(name, setting.description()) + also);
+            }
+            if (!renamed.isEmpty()) {
+                page.append("\nOther names: " + String.join(", ", renamed) + ".\n");
             }
         }
         List<String> without = plugins.stream()
@@ -186,16 +197,22 @@ final class KeyPage {
         }
     }
 
-    private static boolean isListedWithItsKey(Setting setting) {
+    private static boolean isStandard(Setting setting) {
         return setting.aliases().stream()
                 .flatMap(alias -> KeyCatalogue.find(alias).stream())
                 .anyMatch(key -> key.meaning().equals(setting.description()));
     }
 
-    private void addHead(String title, String... columns) {
-        page.append('\n').append(title).append("\n\n");
-        addRow(columns);
-        page.append("|").append(" --- |".repeat(columns.length)).append('\n');
+    private static boolean isNamedLikeItsKey(Setting setting) {
+        return setting.aliases().stream()
+                .allMatch(key -> key.replaceFirst("^(ssl\\.quorum|metricsProvider\\.ssl)\\.", "ssl.")
+                        .equals(setting.name()));
+    }
+
+    private void addHead(String firstColumn) {
+        page.append('\n');
+        addRow(firstColumn, "Default", "Description");
+        addRow("---", "---", "---");
     }
 
     private void addRow(String... cells) {
@@ -206,10 +223,6 @@ final class KeyPage {
         page.append('\n');
     }
 
-    private static String name(DeclaredSettings plugin, Setting setting) {
-        return plugin.kind().word() + "." + plugin.id() + "." + setting.name();
-    }
-
     private static String code(String text) {
         return text.isEmpty() ? "" : "`" + text + "`";
     }
@@ -218,9 +231,10 @@ final class KeyPage {
         return String.join(", ", texts.stream().map(KeyPage::code).toList());
     }
 
-    private static String unit(ValueForm form) {
+    private static String unit(Key key) {
+        ValueForm form = key.form();
         if (form.kind() == ValueForm.Kind.SWITCH) {
-            return " (" + form.words().both() + ")";
+            return key.defaultValue().isEmpty() ? " (" + form.words().both() + ")" : "";
         }
         return form.unit().isEmpty() ? "" : " (" + form.unit() + ")";
     }

@@ -8,29 +8,40 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** The tables of {@code docs/reference/upgrade-steps.md}, which the build copies into this module. */
+/** The steps in the resource {@code upgrade-steps.txt}, which describes its format. */
 record UpgradeSteps(int currentBuild, List<Step> steps) {
-    private static final String PAGE = "upgrade-steps.md";
-    private static final String HEADING = "## Build ";
-    private static final Pattern ROW = Pattern.compile("\\| (.+?) \\| (.+?) \\| (.+) \\|");
+    private static final String FILE = "upgrade-steps.txt";
+    private static final String CURRENT = "current build ";
+    private static final Set<String> AUDIENCES =
+            Set.of("servers", "ensembles", "scripts", "containers", "applications", "plugins");
+
+    /** The kinds of steps, in the order in which they are printed. */
+    enum Kind {
+        BLOCKING("Blocking steps, to complete before you upgrade:"),
+        MIXED("Limits until all members and programs are upgraded:"),
+        INFO("Informational steps:");
+
+        private final String heading;
+
+        Kind(String heading) {
+            this.heading = heading;
+        }
+    }
 
     /**
-     * A change that can require action.
+     * The net change for an installation of the builds {@code first} to {@code last}.
      *
-     * @param build the first build that has the change
-     * @param scope an audience such as {@code scripts}, or keys in backticks, each of which may end with a wildcard
+     * @param scope an audience such as {@code scripts}, or keys, each of which may end with a wildcard
      */
-    record Step(int build, String scope, String change, String action) {
+    record Step(int first, int last, Kind kind, String scope, String change, String action) {
         List<String> keys() {
-            return scope.startsWith("`") ? List.of(plain(scope).split(", ")) : List.of();
+            return AUDIENCES.contains(scope) ? List.of() : List.of(scope.split(", "));
         }
 
         /** Returns the setting or the audience to which this step applies, unless the configuration rules it out. */
@@ -54,50 +65,57 @@ record UpgradeSteps(int currentBuild, List<Step> steps) {
     }
 
     static UpgradeSteps load() {
-        try (InputStream page = Objects.requireNonNull(UpgradeSteps.class.getResourceAsStream(PAGE), PAGE)) {
-            return parse(new String(page.readAllBytes(), StandardCharsets.UTF_8));
+        try (InputStream file = Objects.requireNonNull(UpgradeSteps.class.getResourceAsStream(FILE), FILE)) {
+            List<String> lines = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
+            return new UpgradeSteps(
+                    Integer.parseInt(lines.get(0).substring(CURRENT.length())),
+                    lines.stream().skip(1).map(UpgradeSteps::parse).toList());
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
-    private static UpgradeSteps parse(String page) {
-        List<Step> steps = new ArrayList<>();
-        int build = 0;
-        int newest = 0;
-        for (String line : page.substring(page.indexOf(HEADING)).lines().toList()) {
-            if (line.startsWith(HEADING)) {
-                build = Integer.parseInt(line.substring(HEADING.length()));
-                newest = Math.max(newest, build);
-            } else if (!line.isBlank() && Stream.of("| Applies to", "| ---").noneMatch(line::startsWith)) {
-                Matcher row = ROW.matcher(line);
-                if (!row.matches()) {
-                    throw new IllegalStateException("Malformed row in " + PAGE + ": " + line);
-                }
-                steps.add(new Step(build, row.group(1), plain(row.group(2)), plain(row.group(3))));
-            }
-        }
-        return new UpgradeSteps(newest, List.copyOf(steps));
+    private static Step parse(String line) {
+        String[] cells = line.split(" \\| ", 5);
+        String[] builds = cells[0].split("-", 2);
+        Kind kind = Kind.valueOf(cells[1].toUpperCase(Locale.ROOT));
+        return new Step(Integer.parseInt(builds[0]), Integer.parseInt(builds[1]), kind, cells[2], cells[3], cells[4]);
     }
 
-    private static String plain(String markdown) {
-        return markdown.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1")
-                .replace("`", "")
-                .replace("\\|", "|");
-    }
-
-    /** Prints the steps after {@code oldBuild} that can apply to a configuration, and a summary. */
-    void print(int oldBuild, Config config, PrintWriter out) {
+    /**
+     * Prints the steps from {@code oldBuild} that can apply to a configuration, and a summary.
+     *
+     * @param all whether to print the informational steps too
+     */
+    void print(int oldBuild, Config config, boolean all, PrintWriter out) {
+        List<Step> applicable = steps.stream()
+                .filter(step -> step.first() <= oldBuild && oldBuild <= step.last())
+                .filter(step -> step.subject(config).isPresent())
+                .toList();
         int printed = 0;
-        for (Step step : steps) {
-            Optional<String> subject = step.subject(config);
-            if (step.build() > oldBuild && subject.isPresent()) {
-                out.println("UPGRADE build " + step.build() + ", " + subject.get() + ": " + step.change() + ".");
-                out.println("  Action: " + step.action() + ".");
-                printed++;
+        for (Kind kind : Kind.values()) {
+            List<Step> ofKind =
+                    applicable.stream().filter(step -> step.kind() == kind).toList();
+            if (ofKind.isEmpty()) {
+                continue;
             }
+            if (kind == Kind.INFO && !all) {
+                out.println("Add --verbose for " + ofKind.size()
+                        + " informational steps, such as changes that affect scripts.");
+                continue;
+            }
+            out.println(kind.heading);
+            for (Step step : ofKind) {
+                out.println("UPGRADE build " + (step.last() + 1) + ", "
+                        + step.subject(config).orElseThrow() + ": " + step.change() + ".");
+                out.println("  Action: " + step.action() + ".");
+            }
+            printed += ofKind.size();
         }
         out.println("upgrade steps to review from build " + oldBuild + " to build " + currentBuild + ": " + printed
-                + " (see docs/reference/" + PAGE + ")");
+                + " (see docs/reference/upgrade-steps.md)");
     }
 }

@@ -21,9 +21,19 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "convert",
-        description =
-                "Copy data from one storage to another, which must be empty. The source is preserved. If both are in"
-                        + " one data directory, the source is marked so that a server does not start on the outdated data.",
+        description = {
+            "Copy data from one storage to another, which must be empty.",
+            "The copy has the latest state, the sessions, the epochs and the session secret, but no log. It"
+                    + " is read back and compared, and removed if a step fails. The source is preserved. If both are in"
+                    + " one data directory, Zookit no longer starts on the source."
+        },
+        footer = {
+            "A recorded digest that differs from the computed one does not stop the conversion, because"
+                    + " Apache ZooKeeper sometimes logs wrong digests.",
+            "A conversion in place needs space for one more snapshot, and can be repeated after an"
+                    + " interruption. It skips corrupt snapshots and then exits with 1. It exits with 2 if"
+                    + " storage.mapdb.snapshotFormat names the other format."
+        },
         mixinStandardHelpOptions = true)
 public final class ConvertCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "The source: " + DataLocation.HELP)

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 /** Prints the log, or a snapshot, one line for each transaction, session or znode. */
 @Command(
         name = "dump",
-        description = "Print the transaction log, or with --snapshot a snapshot, as text.",
+        description = "Print a stopped server's transaction log, or with --snapshot a snapshot, as text.",
+        footer = "Password hashes in digest ACLs are omitted, and control characters are escaped.",
         mixinStandardHelpOptions = true)
 public final class DumpCommand extends DataCommand {
     @Option(

@@ -29,8 +29,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "stored-membership",
         aliases = "members",
-        description =
-                "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
+        description = {
+            "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace" + " it.",
+            "With reconfigEnabled=true, a server starts with the newer of the two. Exits with 1 if their"
+                    + " addresses differ, or if --replace changes nothing."
+        },
         mixinStandardHelpOptions = true)
 public final class MembersCommand extends DataCommand {
     /** The key under which a storage plugin holds the membership. */

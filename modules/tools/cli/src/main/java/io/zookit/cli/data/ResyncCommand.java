@@ -118,7 +118,7 @@ public final class ResyncCommand extends EnsembleCommand {
         return ids.isEmpty()
                 ? ""
                 : " The servers " + ids
-                        + " report no digest. That requires digest.enabled. Build 4 and earlier also need memb in"
+                        + " report no digest. That requires digest.enabled. Members older than 1.0.0 also need memb in"
                         + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
                         + " A damaged member with repair.auto=true needs neither.";
     }

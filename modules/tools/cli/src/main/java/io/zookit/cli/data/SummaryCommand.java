@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 /** Prints totals for the stored data, and the znodes with the most data and children. */
 @Command(
         name = "summary",
-        description =
-                "Summarize the stored data: znodes by type, sizes, sessions, and the largest znodes and child lists.",
+        description = "Summarize a stopped server's data: znodes by type, sizes, sessions, and the largest znodes and"
+                + " child lists.",
         mixinStandardHelpOptions = true)
 public final class SummaryCommand extends DataCommand {
     private static final int NODES_PER_STEP = 10_000;

@@ -27,9 +27,11 @@ import picocli.CommandLine.Parameters;
 /** Reads all stored data, verifies every checksum and digest, and reports what each damage costs. */
 @Command(
         name = "verify",
-        description =
-                "Verify the checksums of all snapshots and the log, then check whether a server would start. If PLACE"
-                        + " is a backup file, or - for standard input, verify and summarize the backup.",
+        description = {
+            "Verify the checksums of all snapshots and the log, then check whether a server would start.",
+            "Changes nothing, and exits with 1 for any damage. If PLACE is a backup file, or - for standard"
+                    + " input, verifies and summarizes the backup."
+        },
         mixinStandardHelpOptions = true)
 public final class VerifyCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + DataLocation.HELP)

@@ -75,7 +75,7 @@ final class MemberSession implements AutoCloseable {
         return named.apply(id).exceptionallyCompose(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             ErrorCode code = cause instanceof ClientException refused ? refused.code() : null;
-            // Build 4 and earlier cannot check the name, but the id of this new session shows where it is.
+            // A member older than 1.0.0 cannot check the name, but the id of this new session shows where it is.
             if (code == ErrorCode.UNIMPLEMENTED && EnsembleAccess.wasOpenedBy(client, id)) {
                 return unnamed.get();
             }

@@ -34,8 +34,9 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "log",
-        description =
-                "Print one transaction log file, or write a truncated or checksum-repaired copy. The server may be running.",
+        description = "Print one transaction log file, or write a truncated or checksum-repaired copy.",
+        footer = "-r and -c support only Apache's format; for other storages, use export or recover. If there is"
+                + " nothing to truncate, -c exits with 1, whereas Apache's script exits with 0.",
         exitCodeOnInvalidInput = ExitCodes.FINDINGS,
         mixinStandardHelpOptions = true)
 public final class LogFileCommand extends ToolCommand {

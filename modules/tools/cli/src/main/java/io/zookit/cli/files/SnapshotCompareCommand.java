@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 /** Compares the subtree sizes of two snapshot files, level by level. Implements {@code zkSnapshotComparer.sh}. */
 @Command(
         name = "compare",
-        description =
-                "Compare the znode counts and data sizes of two snapshot files, level by level. The server may be running.",
+        description = "Compare the znode counts and data sizes of two snapshot files, level by level.",
         mixinStandardHelpOptions = true)
 public final class SnapshotCompareCommand extends ToolCommand {
     @Option(

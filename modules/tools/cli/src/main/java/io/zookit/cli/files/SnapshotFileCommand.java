@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** Prints one snapshot file as text, or as JSON for disk usage viewers. Implements {@code zkSnapShotToolkit.sh}. */
 @Command(
         name = "snapshot",
-        description = "Print the znodes and sessions of one snapshot file. The server may be running.",
+        description = "Print the znodes and sessions of one snapshot file.",
         mixinStandardHelpOptions = true)
 public final class SnapshotFileCommand extends ToolCommand {
     private static final int FIRST_INODE = 1001;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "subtree",
-        description = "Count the znodes and bytes below each znode of one snapshot file. The server may be running.",
+        description = "Count the znodes and bytes below each znode of one snapshot file.",
         mixinStandardHelpOptions = true)
 public final class SubtreeCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The file, such as version-2/snapshot.100000001.")

@@ -17,14 +17,35 @@ import picocli.CommandLine.Parameters;
 /** Shows the members and the health of a running ensemble. The exit codes follow the convention of Nagios plugins. */
 @Command(
         name = "status",
-        description = "Show the members, health and fault tolerance of an ensemble.",
+        description = {
+            "Show the members, health and fault tolerance of an ensemble.",
+            "A member needs attention if it is not serving, is drained, fails a test write, lags by more than"
+                    + " 10,000 transactions, or differs in its data or in a setting. The same applies to a damaged file,"
+                    + " a stalled log, an expiring certificate, less than 64 MiB of disk space, and less than a tenth of"
+                    + " the data limit left.",
+            "The fault tolerance is the number of further voters that can fail in the worst case."
+        },
+        footer = {
+            "A voter does not count toward the fault tolerance if it has diverged, is too slow to respond or"
+                    + " to write, or has an expired quorum certificate, a damaged file, a stalled log, a full disk or"
+                    + " too small a heap. The test write waits for twice --timeout, and --watch repeats a successful one"
+                    + " once a minute.",
+            "If a member's client address is unknown, the command tries the port of the first server on that"
+                    + " host, and then the election port.",
+            "Apache ZooKeeper members report no disk or heap, and digest mismatches only if mntr is"
+                    + " whitelisted. Unless conf is whitelisted, the command opens a session to read the membership."
+                    + " Without a leader, they report only their state, and log a warning about the unknown command"
+                    + " memb.",
+            "The admin command ensemble_status and the console omit the test write, and report unknown"
+                    + " instead of healthy for members that accept only TLS."
+        },
         addMethodSubcommands = false,
         exitCodeOnInvalidInput = StatusCommand.EXIT_UNKNOWN,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:Healthy.",
             "1:Degraded: there is a quorum, but a member needs attention.",
-            "2:Unavailable: there is no leader with a quorum, or a split brain.",
+            "2:Unavailable: there is no leader with a quorum, too many logs have been stalled for 10 s, or there is a split brain.",
             "3:Unknown: a member or a value could not be queried, or the arguments are invalid."
         },
         mixinStandardHelpOptions = true)

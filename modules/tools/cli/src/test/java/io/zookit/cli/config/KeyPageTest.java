@@ -18,6 +18,7 @@ class KeyPageTest {
                     "rocks",
                     DeclaredSettings.resolve(List.of(
                             Setting.standard("growth", "preAllocSize"),
+                            Setting.standard("ssl.crl", "ssl.quorum.crl"),
                             new Setting("force", "yes", "Whether | it waits.", List.of("forceSync")),
                             new Setting("more", null, "Something else.")))),
             new DeclaredSettings(PluginKind.AUTH, "world", List.of())));
@@ -33,7 +34,8 @@ class KeyPageTest {
                 assertEquals(
                         1,
                         PAGE.lines()
-                                .filter(row -> row.startsWith("| `" + key.name() + "` |"))
+                                .filter(row -> row.startsWith("| `")
+                                        && row.split(" \\|", 2)[0].contains("`" + key.name() + "`"))
                                 .count(),
                         key.name());
             }
@@ -47,7 +49,7 @@ class KeyPageTest {
         assertEquals(PAGE.lastIndexOf("\n## "), appendix);
         assertTrue(PAGE.indexOf("`dataDir`") < PAGE.indexOf("\n## Basics\n"));
         assertTrue(PAGE.lastIndexOf("| `tickTime` |") < appendix);
-        assertTrue(PAGE.indexOf("| `flushDelay` |") > appendix);
+        assertTrue(PAGE.indexOf("`flushDelay`") > appendix);
     }
 
     private static String meaning(String key) {
@@ -56,22 +58,32 @@ class KeyPageTest {
 
     @Test
     void aRowHasTheDefaultTheDescriptionAndTheOrigin() {
-        assertRow("| `tickTime` | `3000` | " + meaning("tickTime") + " (ms) | | |");
-        assertRow("| `config.strict` | `false` | " + meaning("config.strict") + " Zookit only. (true or false) | | |");
-        assertRow("| `sslQuorum` | " + meaning("sslQuorum") + " | no installed plugin uses it |");
+        assertRow("| `config.strict` | `false` | " + meaning("config.strict") + " Zookit only. |");
     }
 
     @Test
-    void aKeyThatPluginsHaveLeadsToTheirSettings() {
-        assertTrue(PAGE.contains(" | `zookeeper.forceSync` | `storage.rocks.force` |\n"), PAGE);
-        assertRow("| `storage.rocks.force` | `forceSync` | `yes` | Whether \\| it waits. |");
-        assertRow("| `storage.rocks.more` | | | Something else. |");
-        assertTrue(PAGE.contains("\nThese plugins have no settings: auth world.\n"), PAGE);
+    void onlyExceptionsFromTheRuleForSystemPropertiesAreMarked() {
+        assertRow("| `maxCnxns` | `0` | " + meaning("maxCnxns") + " |");
+        assertRow("| `tickTime` | `3000` | " + meaning("tickTime") + " (ms) File only. |");
+        assertRow("| `jute.maxbuffer` | `1048575` | " + meaning("jute.maxbuffer") + " (bytes) No prefix. |");
     }
 
     @Test
-    void standardSettingAppearsOnlyInTheRowOfItsKey() {
-        assertTrue(PAGE.contains(" | `zookeeper.preAllocSize` | `storage.rocks.growth` |\n"), PAGE);
-        assertEquals(PAGE.indexOf("storage.rocks.growth"), PAGE.lastIndexOf("storage.rocks.growth"));
+    void ignoredKeysAreGroupedByReason() {
+        assertRow("| `leader.nodelay`, `follower.nodelay` | TCP_NODELAY is always set |");
+        assertTrue(PAGE.lines()
+                .anyMatch(row -> row.contains("`sslQuorum`") && row.endsWith("| no installed plugin uses it |")));
+    }
+
+    @Test
+    void aPluginListsItsOwnSettings() {
+        assertRow("| `storage.rocks.force` | `yes` | Whether \\| it waits. Also set by `forceSync`. |");
+        assertRow("| `storage.rocks.more` | | Something else. |");
+        assertRow("These plugins have no settings: auth world.");
+    }
+
+    @Test
+    void aStandardSettingIsListedOnlyIfItsNameDiffersFromItsKey() {
+        assertRow("Other names: `growth` (`preAllocSize`).");
     }
 }

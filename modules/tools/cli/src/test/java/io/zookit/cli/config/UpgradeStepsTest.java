@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,18 +27,47 @@ class UpgradeStepsTest {
     private String report(int oldBuild, String lines, Map<String, String> properties) {
         StringWriter text = new StringWriter();
         Config config = Config.parse("zoo.cfg", "dataDir=data\nclientPort=2181\n" + lines, properties);
-        steps.print(oldBuild, config, new PrintWriter(text));
+        steps.print(oldBuild, config, true, new PrintWriter(text));
         return text.toString();
     }
 
     @Test
     void onlyTheStepsOfNewerBuildsAreReported() {
-        for (int old = 1; old <= 4; old++) {
+        for (int old = 1; old <= steps.currentBuild(); old++) {
             String report = report(old, "", Map.of());
-            for (int build = 2; build <= 4; build++) {
+            for (int build = 2; build <= steps.currentBuild(); build++) {
                 assertEquals(build > old, report.contains("UPGRADE build " + build + ","), report);
             }
-            assertFalse(report.contains("`") || report.contains("]("), report);
+        }
+    }
+
+    @Test
+    void aStepNeedsABuildThatHadItsSubject() {
+        assertFalse(report(4, "", Map.of()).contains("A shadow"));
+        assertTrue(report(5, "", Map.of()).contains("A shadow"));
+    }
+
+    @Test
+    void blockingStepsComeFirstAndInformationalOnesOnRequest() {
+        StringWriter text = new StringWriter();
+        steps.print(1, Config.parse("zoo.cfg", "dataDir=data", Map.of()), false, new PrintWriter(text));
+        String brief = text.toString();
+        assertTrue(brief.startsWith("Blocking steps") && brief.contains("Add --verbose"), brief);
+        for (UpgradeSteps.Step step : steps.steps()) {
+            assertFalse(step.kind() == UpgradeSteps.Kind.INFO && brief.contains(step.change()), step::toString);
+        }
+        assertTrue(report(1, "", Map.of()).startsWith(brief.substring(0, brief.indexOf("Add --verbose"))));
+    }
+
+    @Test
+    void thePageHasTheBlockingStepsSinceTheLastRelease() throws IOException {
+        String page = Files.readString(Path.of("../../../docs/reference/upgrade-steps.md"))
+                .replace("`", "")
+                .replaceAll("\\s+", " ");
+        for (UpgradeSteps.Step step : steps.steps()) {
+            if (step.kind() == UpgradeSteps.Kind.BLOCKING && step.last() == steps.currentBuild() - 1) {
+                assertTrue(page.contains(step.change()), step::change);
+            }
         }
     }
 
@@ -62,10 +90,9 @@ class UpgradeStepsTest {
 
     @Test
     void everyStepNamesAnAudienceOrDocumentedKeys() throws IOException {
-        Set<String> audiences = Set.of("servers", "ensembles", "scripts", "containers", "applications", "plugins");
         String reference = Files.readString(Path.of("../../../docs/configuration.md"));
         for (UpgradeSteps.Step step : steps.steps()) {
-            assertEquals(step.keys().isEmpty(), audiences.contains(step.scope()), step::toString);
+            assertTrue(step.first() <= step.last() && step.last() < steps.currentBuild(), step::toString);
             for (String key : step.keys()) {
                 // The reference omits the deprecated prefix of management plugins.
                 String start = key.replace("metrics.", "management.").replace("*", "");
@@ -91,8 +118,8 @@ class UpgradeStepsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2", "550ac27, 1", "8E8A143, 2", "9e86e2ca, 3", "7470459, 4"})
-    void aBuildIsNamedByNumberOrCommit(String argument, int build) throws IOException {
+    @CsvSource({"2, 2", "550ac27, 1", "8E8A143, 2", "9e86e2ca, 3", "7470459, 4", "1.0.0, 5"})
+    void aBuildIsNamedByNumberCommitOrVersion(String argument, int build) throws IOException {
         assertEquals(build, new BuildNumber().convert(argument));
     }
 
