@@ -714,6 +714,7 @@
             </activation>
             <modules>
                 <module>modules/api/bom</module>
+                <module>modules/api/plugin-parent</module>
                 <module>modules/testing/simulator</module>
                 <module>modules/testing/junit</module>
                 <module>modules/testing/test-server</module>
@@ -721,6 +722,7 @@
                 <module>modules/testing/fuzz</module>
                 <module>modules/testing/damage</module>
                 <module>modules/testing/architecture-tests</module>
+                <module>assembly/embedded</module>
                 <module>assembly/repository</module>
                 <module>assembly/tests</module>
                 <module>modules/testing/benchmarks</module>

@@ -88,6 +88,19 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-embedded</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-tck</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
@@ -145,7 +158,7 @@
                                 <copy file="${names}" tofile="${names}.patterns" overwrite="true">
                                     <filterchain>
                                         <tokenfilter>
-                                            <replaceregex pattern="^.+$" replace="modules/*/\0/pom.xml${line.separator}plugins/\0/pom.xml${line.separator}modules/*/\0/target/zookit-\0-${project.version}*.jar${line.separator}plugins/\0/target/zookit-\0-${project.version}*.jar"/>
+                                            <replaceregex pattern="^.+$" replace="assembly/\0/pom.xml${line.separator}assembly/\0/target/zookit-\0-${project.version}*.jar${line.separator}modules/*/\0/pom.xml${line.separator}plugins/\0/pom.xml${line.separator}modules/*/\0/target/zookit-\0-${project.version}*.jar${line.separator}plugins/\0/target/zookit-\0-${project.version}*.jar"/>
                                         </tokenfilter>
                                     </filterchain>
                                 </copy>
@@ -174,6 +187,7 @@
                                 <!-- The parent POMs, and the distribution from which the Maven plugin starts. -->
                                 <copy file="${source}/pom.xml" tofile="${group}/zookit/${project.version}/zookit-${project.version}.pom"/>
                                 <copy file="${source}/plugins/pom.xml" tofile="${group}/zookit-plugins/${project.version}/zookit-plugins-${project.version}.pom"/>
+                                <copy file="${source}/modules/api/plugin-parent/pom.xml" tofile="${group}/zookit-plugin-parent/${project.version}/zookit-plugin-parent-${project.version}.pom"/>
                                 <copy file="${source}/assembly/pom.xml" tofile="${group}/zookit-assembly/${project.version}/zookit-assembly-${project.version}.pom"/>
                                 <copy file="${source}/assembly/target/zookit-${project.version}.tar.gz" tofile="${group}/zookit-assembly/${project.version}/zookit-assembly-${project.version}.tar.gz"/>
                                 <checksum algorithm="SHA-1" fileext=".sha1">
@@ -189,9 +203,9 @@
                                             <filetokenizer/>
                                             <replaceregex pattern="(Template plugin: )?storage-journal" replace="@NAME@" flags="g"/>
                                             <replacestring from="A storage plugin" to="An example plugin"/>
-                                            <replaceregex pattern="&lt;!-- A complete server.*?&lt;/dependency&gt;\s*" replace="@DEPENDENCIES@" flags="s"/>
-                                            <replaceregex pattern="&lt;!-- Keeps the code in one format.*?&lt;/plugin&gt;\s*" replace="" flags="s"/>
-                                            <replacestring from="&lt;build&gt;" to="&lt;repositories&gt;&lt;repository&gt;&lt;id&gt;zookit&lt;/id&gt;&lt;url&gt;@DOLLAR@{project.baseUri}../../repository&lt;/url&gt;&lt;/repository&gt;&lt;/repositories&gt;${line.separator}    &lt;build&gt;"/>
+                                            <replaceregex pattern="&lt;!-- Libraries that you add.*?--&gt;\s*" replace="@DEPENDENCIES@"/>
+                                            <replacestring from="modules/api/plugin-parent/pom.xml" to="repository/io/zookit/zookit-plugin-parent/${project.version}/zookit-plugin-parent-${project.version}.pom"/>
+                                            <replacestring from="&lt;dependencies&gt;" to="&lt;repositories&gt;&lt;repository&gt;&lt;id&gt;zookit&lt;/id&gt;&lt;url&gt;@DOLLAR@{project.baseUri}../../repository&lt;/url&gt;&lt;/repository&gt;&lt;/repositories&gt;${line.separator}    &lt;dependencies&gt;"/>
                                             <replacestring from="@DOLLAR@" to="$"/>
                                         </tokenfilter>
                                     </filterchain>

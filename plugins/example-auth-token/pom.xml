@@ -1,129 +1,25 @@
-<?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0"
-         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0">
     <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.zookit</groupId>
+        <artifactId>zookit-plugin-parent</artifactId>
+        <version>1.0.0</version>
+        <relativePath>../../modules/api/plugin-parent/pom.xml</relativePath>
+    </parent>
 
-    <!-- No parent, so that the plugin builds wherever its directory is copied. -->
     <groupId>com.example</groupId>
     <artifactId>auth-token</artifactId>
     <version>1.0.0</version>
     <name>Example plugin: auth-token</name>
     <description>An authentication scheme for Zookit: users with tokens.</description>
 
-    <properties>
-        <maven.compiler.release>17</maven.compiler.release>
-        <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-        <zookit.version>1.0.0</zookit.version>
-    </properties>
-
     <dependencies>
-        <!-- Provided by the server: the SPI must not be in the plugin's directory. -->
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-spi</artifactId>
-            <version>${zookit.version}</version>
-            <scope>provided</scope>
-        </dependency>
-        <!-- For logging to the server's log (requires org.slf4j). Also provided by the server. -->
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-api</artifactId>
-            <version>2.0.20</version>
-            <scope>provided</scope>
-        </dependency>
-        <!-- The contract tests; JUnit comes with them. -->
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-tck</artifactId>
-            <version>${zookit.version}</version>
-            <scope>test</scope>
-        </dependency>
+        <!-- Libraries that you add here are copied to target/plugin. -->
     </dependencies>
 
+    <!-- Keeps the code in one format; mvn spotless:apply formats. -->
     <build>
         <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-clean-plugin</artifactId>
-                <version>3.5.0</version>
-                <executions>
-                    <!-- Removes the jars of earlier builds, which may have other names. -->
-                    <execution>
-                        <id>empty-plugin</id>
-                        <phase>prepare-package</phase>
-                        <goals>
-                            <goal>clean</goal>
-                        </goals>
-                        <configuration>
-                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                            <filesets>
-                                <fileset>
-                                    <directory>${project.build.directory}/plugin</directory>
-                                </fileset>
-                            </filesets>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-resources-plugin</artifactId>
-                <version>3.3.1</version>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <version>3.14.1</version>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.5.4</version>
-                <configuration>
-                    <!-- Tests are in the same package as the code under test. -->
-                    <useModulePath>false</useModulePath>
-                </configuration>
-            </plugin>
-            <!-- Runs PackagingIT on the built directory. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.5.4</version>
-                <configuration>
-                    <useModulePath>false</useModulePath>
-                </configuration>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>integration-test</goal>
-                            <goal>verify</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
-                <version>3.4.2</version>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-install-plugin</artifactId>
-                <version>3.1.4</version>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-deploy-plugin</artifactId>
-                <version>3.1.4</version>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-site-plugin</artifactId>
-                <version>3.21.0</version>
-            </plugin>
-            <!-- Keeps the code in one format; mvn spotless:apply formats. Leave it out if you have another. -->
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
@@ -145,42 +41,6 @@
                         <goals>
                             <goal>check</goal>
                         </goals>
-                    </execution>
-                </executions>
-            </plugin>
-            <!-- Copy target/plugin into the server's plugins/. It contains the plugin and its libraries. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-dependency-plugin</artifactId>
-                <version>3.9.0</version>
-                <executions>
-                    <execution>
-                        <id>plugin-libraries</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>copy-dependencies</goal>
-                        </goals>
-                        <configuration>
-                            <includeScope>runtime</includeScope>
-                            <outputDirectory>${project.build.directory}/plugin</outputDirectory>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>plugin-jar</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>copy</goal>
-                        </goals>
-                        <configuration>
-                            <artifactItems>
-                                <artifactItem>
-                                    <groupId>${project.groupId}</groupId>
-                                    <artifactId>${project.artifactId}</artifactId>
-                                    <version>${project.version}</version>
-                                </artifactItem>
-                            </artifactItems>
-                            <outputDirectory>${project.build.directory}/plugin</outputDirectory>
-                        </configuration>
                     </execution>
                 </executions>
             </plugin>

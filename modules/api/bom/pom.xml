@@ -49,6 +49,11 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
+                <artifactId>zookit-embedded</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
                 <artifactId>zookit-recipes</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -87,6 +87,13 @@
         <!-- The templates for zkTool.sh plugin new, one directory per kind. templates/README.md lists their sources. -->
         <resources>
             <resource>
+                <directory>../../api/plugin-parent</directory>
+                <targetPath>project-templates/parent</targetPath>
+                <includes>
+                    <include>pom.xml</include>
+                </includes>
+            </resource>
+            <resource>
                 <directory>../../../templates/storage-plugin</directory>
                 <targetPath>project-templates/storage</targetPath>
                 <excludes>

@@ -103,7 +103,9 @@ final class HistoryPages implements PluginPages {
         Clearance clearance = caller.clearance(state.get());
         if (clearance != Clearance.GRANTED) {
             return clearance == Clearance.DENIED
-                    ? error(FORBIDDEN, "History requires all permissions on the root znode.")
+                    ? error(
+                            FORBIDDEN,
+                            "History requires all permissions on the root znode, and the consent of any authorization policy.")
                     : error(UNAUTHORIZED, "Not authenticated.");
         }
         if (!enabled) {

@@ -1,6 +1,7 @@
 package io.zookit.console;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Response;
 import io.zookit.subtree.SubtreeDeletion;
@@ -34,7 +35,7 @@ final class DeleteHandler {
         ZnodeRequest delete = ZnodeRequest.delete(top, version);
         Response attempt = znodes.attempt(delete);
         if (attempt.error() != ErrorCode.NOT_EMPTY.code()) {
-            Znodes.check(attempt, delete);
+            znodes.check(attempt, delete);
             return Map.of("deleted", 1, "done", true);
         }
         int count = confirmedSize(znodes, top, confirmed);
@@ -50,10 +51,12 @@ final class DeleteHandler {
             if (rejected.code() != ErrorCode.NO_AUTH) {
                 throw rejected;
             }
+            String cause = znodes.policyDenial(rejected.path(), Permissions.DELETE)
+                    .or(() -> znodes.policyDenial(rejected.path(), Permissions.READ))
+                    .map(RefusedException::getMessage)
+                    .orElse("an ACL prevents deleting " + ResponseLimits.abbreviate(rejected.path()));
             throw new RefusedException(
-                    RefusedException.FORBIDDEN,
-                    "an ACL prevents deleting " + ResponseLimits.abbreviate(rejected.path())
-                            + "; other znodes of the subtree may already have been deleted");
+                    RefusedException.FORBIDDEN, cause + "; other znodes of the subtree may already have been deleted");
         }
         return Map.of("deleted", deletion.deleted(), "done", deletion.isDone());
     }

@@ -30,7 +30,8 @@ final class RefusedException extends RuntimeException {
     static RefusedException of(ErrorCode error, String path) {
         return switch (error) {
             case NO_NODE -> new RefusedException(NOT_FOUND, path + " does not exist");
-            case NO_AUTH -> new RefusedException(FORBIDDEN, "the ACL of " + path + " does not allow this operation");
+            case NO_AUTH ->
+                new RefusedException(FORBIDDEN, "an ACL or an authorization policy denies access to " + path);
             case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
                 new RefusedException(
                         FORBIDDEN,

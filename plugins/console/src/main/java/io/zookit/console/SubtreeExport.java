@@ -89,13 +89,15 @@ final class SubtreeExport implements Traversal {
         if (!path.equals(top) && (missing || path.equals(ZnodePath.ZOOKEEPER))) {
             return false;
         }
-        byte[] data = Znodes.check(value, path).readBuffer();
+        byte[] data =
+                znodes.check(value, ZnodeRequest.read(OpCode.GET_DATA, path)).readBuffer();
         Stat stat = value.body().readStat();
         if (EphemeralOwner.isSession(stat.ephemeralOwner())) {
             ephemerals++;
             return false;
         }
-        List<Acl> entries = Znodes.check(acl, path).readAcls();
+        List<Acl> entries =
+                znodes.check(acl, ZnodeRequest.read(OpCode.GET_ACL, path)).readAcls();
         text.append(SubtreeFormat.format(
                 new SubtreeFormat.Entry(place(path), data, entries, SequenceNumbers.counter(stat))));
         exported++;

@@ -1,6 +1,7 @@
 package io.zookit.console;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Permissions;
 import io.zookit.model.SubtreeFormat;
 import io.zookit.model.SubtreeFormat.Entry;
 import io.zookit.model.ZnodePath;
@@ -161,11 +162,14 @@ final class SubtreeImport {
                 report.count(Action.DENIED) + report.count(Action.REJECTED) + report.count(Action.SKIP));
     }
 
-    private static RefusedException refusal(Report.Failure failure, Report report) {
+    private RefusedException refusal(Report.Failure failure, Report report) {
         boolean lacksParent = failure.code() == ErrorCode.NO_NODE && report.count(Action.SKIP) > 0;
         String path = ResponseLimits.abbreviate(lacksParent ? ZnodePath.parent(failure.path()) : failure.path());
-        RefusedException cause = RefusedException.of(
-                failure.code(), failure.code() == ErrorCode.NO_AUTH ? path + " or of its parent" : path);
+        RefusedException cause = RefusedException.of(failure.code(), path);
+        if (failure.code() == ErrorCode.NO_AUTH) {
+            cause = znodes.policyDenial(failure.path(), Permissions.CREATE | Permissions.WRITE)
+                    .orElse(cause);
+        }
         return new RefusedException(
                 cause.status(), cause.getMessage() + "; the import is incomplete, and can be repeated");
     }

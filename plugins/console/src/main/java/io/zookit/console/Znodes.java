@@ -2,6 +2,7 @@ package io.zookit.console;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import io.zookit.spi.metrics.WatchedServer;
@@ -13,6 +14,7 @@ import io.zookit.subtree.ZnodeSession;
 import io.zookit.wire.JuteReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,12 @@ import org.jspecify.annotations.Nullable;
  * until its response arrives.
  */
 final class Znodes implements AutoCloseable {
+    private static final String SCHEME = "digest";
+
     private final InProcessClient client;
+    private final WatchedServer server;
+    private final PeerFacts peer;
+    private final byte[] credentials;
 
     /**
      *
@@ -31,8 +38,11 @@ final class Znodes implements AutoCloseable {
      * @param rests called when an idle session ends; must not block
      */
     Znodes(WatchedServer server, PeerFacts peer, byte @Nullable [] credentials, LongPredicate memory, Runnable rests) {
+        this.server = server;
+        this.peer = peer;
+        this.credentials = credentials == null ? new byte[0] : credentials;
         this.client =
-                new InProcessClient(server, peer, "digest", credentials, ResponseLimits.BUFFER_BYTES, memory, rests);
+                new InProcessClient(server, peer, SCHEME, credentials, ResponseLimits.BUFFER_BYTES, memory, rests);
     }
 
     ZnodeSession session() {
@@ -55,7 +65,7 @@ final class Znodes implements AutoCloseable {
 
     /** Decodes a list of children within the memory limit, or throws {@link RefusedException} for an error. */
     List<String> childNames(Response response, String path) {
-        requireSuccess(response, path);
+        check(response, ZnodeRequest.read(OpCode.GET_CHILDREN, path));
         return client.childNames(response, path);
     }
 
@@ -104,7 +114,10 @@ final class Znodes implements AutoCloseable {
                     "this view is for operators; log in as a superuser, or as a user who may write "
                             + ZnodePath.CONFIG);
         }
-        return check(response, "the query");
+        if (response.code() != ErrorCode.OK) {
+            throw RefusedException.of(response.code(), "the query");
+        }
+        return response.body();
     }
 
     /** Pipelines one read for each path, and returns the responses in order. */
@@ -113,30 +126,45 @@ final class Znodes implements AutoCloseable {
     }
 
     /**
-     * Like {@link #check(Response, String)}, but reports the parent's path if the error is caused by a missing parent or
-     * the parent's ACL.
-     */
-    static JuteReader check(Response answer, ZnodeRequest request) {
-        boolean parent = request.operation() == OpCode.CREATE
-                ? isAbsent(answer)
-                : request.operation() == OpCode.DELETE && answer.error() == ErrorCode.NO_AUTH.code();
-        return check(answer, parent ? ZnodePath.parent(request.path()) : request.path());
-    }
-
-    /**
      * Returns the body of a response.
      *
      * @throws RefusedException if the response is an error
      */
-    static JuteReader check(Response answer, String path) {
-        requireSuccess(answer, path);
-        return answer.body();
+    JuteReader check(Response response, ZnodeRequest request) {
+        if (response.code() == ErrorCode.OK) {
+            return response.body();
+        }
+        int permissions =
+                switch (request.operation()) {
+                    case CREATE -> Permissions.CREATE;
+                    case DELETE -> Permissions.DELETE;
+                    case SET_DATA -> Permissions.WRITE;
+                    case SET_ACL -> Permissions.ADMIN;
+                    case GET_ACL -> Permissions.READ | Permissions.ADMIN;
+                    default -> Permissions.READ;
+                };
+        String path = request.path();
+        if (response.code() == ErrorCode.NO_AUTH) {
+            boolean ofParent = permissions == Permissions.CREATE || permissions == Permissions.DELETE;
+            throw policyDenial(path, permissions)
+                    .orElseGet(() -> new RefusedException(
+                            RefusedException.FORBIDDEN,
+                            "the ACL of " + ResponseLimits.abbreviate(ofParent ? ZnodePath.parent(path) : path)
+                                    + " does not allow this operation"));
+        }
+        boolean lacksParent = permissions == Permissions.CREATE && response.code() == ErrorCode.NO_NODE;
+        throw RefusedException.of(
+                response.code(), ResponseLimits.abbreviate(lacksParent ? ZnodePath.parent(path) : path));
     }
 
-    private static void requireSuccess(Response response, String path) {
-        if (response.error() != ErrorCode.OK.code()) {
-            throw RefusedException.of(response.code(), ResponseLimits.abbreviate(path));
-        }
+    /** Returns the refusal if an authorization plugin denies this client all of the permissions on a path. */
+    Optional<RefusedException> policyDenial(String path, int permissions) {
+        return server.state()
+                .flatMap(state -> state.denyingAuthorizer(peer, SCHEME, credentials, path, permissions))
+                .map(plugin -> new RefusedException(
+                        RefusedException.FORBIDDEN,
+                        "the policy of the authorization plugin " + plugin + " does not allow this operation on "
+                                + ResponseLimits.abbreviate(path)));
     }
 
     @Override

@@ -41,7 +41,7 @@ export class SearchView {
         const count = list.childElementCount;
         const stops = answer.done || count >= until;
         state.textContent = `${count.toLocaleString()} found, ${answer.seen.toLocaleString()} znodes searched`
-          + (answer.hidden ? `, ${answer.hidden.toLocaleString()} hidden by ACLs` : '') + (stops ? '' : ' …');
+          + (answer.hidden ? `, ${answer.hidden.toLocaleString()} not readable` : '') + (stops ? '' : ' …');
         if (stops) {
           more.hidden = answer.done;
           more.onclick = () => told(async () => {

@@ -28,7 +28,7 @@ final class FaultSuiteMain {
               --jobs N            run N schedules at a time (default: 1)
               --list              print the schedules without running them
               --compare           also run each schedule on Apache ZooKeeper, and print a table of the disruptions;
-                                  without seeds, the schedules are those of docs/internals/measurements.md
+                                  without seeds, the schedules are those of modules/testing/benchmarks/METHOD.md
               --rows REGEX        with --compare and no seeds, run only the rows whose title contains a match
               --rounds N          repeat each comparison N times, and report the medians (default: 1)
               --build             rebuild the distribution and the suite first

@@ -38,8 +38,9 @@ class ThereAndBackIT {
                 directory.resolve("page.cfg"), List.of("dataDir=" + directory.resolve("data"), "clientPort=2181"));
         try (Stream<String> lines =
                 Files.lines(Page.of("docs/operate/migrating-from-apache.md").file())) {
-            return lines.filter(line -> line.startsWith("    zkTool.sh convert "))
+            return lines.filter(line -> line.matches(" {4,}zkTool.sh --config \\S+ convert .*"))
                     .map(line -> line.strip().replace(CONFIG_OF_PAGE, config.toString()))
+                    .map(line -> line.replace("/etc/zookeeper", directory.toString()))
                     .map(line -> List.of(line.split(" ")))
                     .toList();
         }

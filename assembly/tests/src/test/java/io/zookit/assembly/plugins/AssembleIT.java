@@ -11,6 +11,7 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class AssembleIT {
         Path lists = Maven.source().resolve("assembly/plugins");
         List<String> settings = Files.readAllLines(lists.resolve("minimal.cfg"));
         Path selector = directory.resolve("own/transport-selector");
-        Distribution.copy(Maven.source().resolve("plugins/transport-selector/target/plugin"), selector);
+        Distribution.copy(Maven.optionalPlugin("transport-selector"), selector);
         // Under the name of a plugin of ours, but from outside: what a user names comes before what we have.
         Path own = directory.resolve("own/storage-memory");
         Distribution.copy(Distribution.built().plugins().resolve("storage-memory"), own);
@@ -138,6 +139,44 @@ class AssembleIT {
         Path digest = Distribution.built().plugins().resolve("auth-digest");
         try (Running run = assemble(SMALL, "", digest)) {
             assertRefused(run, "auth-digest is named here but not in");
+        }
+    }
+
+    @Test
+    void anOptionalPluginAndARuntimeWithoutObjcopyWorkAfterAMove() throws Exception {
+        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
+        Distribution.copy(
+                Maven.optionalPlugin("transport-selector"),
+                kit.directory().resolve("optional-plugins/transport-selector"));
+        Path programs = Files.createDirectory(directory.resolve("programs"));
+        for (Path place : List.of(Path.of("/usr/bin"), Path.of("/bin"))) {
+            for (Path program : Distribution.list(place)) {
+                Path link = programs.resolve(program.getFileName().toString());
+                if (!link.endsWith("objcopy") && !Files.isSymbolicLink(link)) {
+                    Files.createSymbolicLink(link, program);
+                }
+            }
+        }
+        Path lists = Maven.source().resolve("assembly/plugins");
+        String[] settings = Files.readAllLines(lists.resolve("minimal.cfg")).toArray(String[]::new);
+        Server.writeConfiguration(directory.resolve("conf"), 2181, settings);
+
+        ToolRun.of(
+                        directory,
+                        Map.of("PATH", programs.toString(), "JAVA_HOME", System.getProperty("java.home")),
+                        List.of(
+                                kit.directory() + "/bin/zkAssemble.sh",
+                                lists + "/minimal.list",
+                                "made",
+                                "--runtime",
+                                "--config",
+                                "conf"))
+                .expect(0);
+
+        Distribution moved = new Distribution(Files.move(directory.resolve("made"), directory.resolve("moved")));
+        try (Server server = Server.start(moved, directory.resolve("server"), settings);
+                Client client = Client.connect(server)) {
+            assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
         }
     }
 

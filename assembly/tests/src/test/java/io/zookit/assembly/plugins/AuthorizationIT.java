@@ -96,12 +96,14 @@ class AuthorizationIT {
             alice.zk().create("/a/b", DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 
             for (String route : List.of("znode", "children", "count")) {
-                assertEquals(
-                        403,
-                        HttpPage.get(admin, "/console/api/" + route + "?path=/a")
-                                .status(),
-                        route);
+                HttpPage page = HttpPage.get(admin, "/console/api/" + route + "?path=/a");
+                assertEquals(403, page.status(), route);
+                assertTrue(page.body().contains("the policy of the authorization plugin file"), page::body);
             }
+            alice.zk().create("/own", DATA, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+            HttpPage own = HttpPage.get(admin, "/console/api/znode?path=/own");
+            assertTrue(own.body().contains("the ACL of /own does not allow"), own::body);
+            alice.zk().delete("/own", -1);
             for (String route : List.of("export?path=/", "search?path=/&values=true&text=confid")) {
                 HttpPage page = HttpPage.get(admin, "/console/api/" + route);
                 assertFalse(

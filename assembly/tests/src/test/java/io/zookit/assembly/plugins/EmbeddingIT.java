@@ -9,22 +9,32 @@ import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ToolRun;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk of docs/develop/embedding.md in an empty folder, with the files that the page shows; and the same servers on the module path. */
+/** Builds and runs applications with the programs of the embedding and testing guides. */
 @TestInstance(Lifecycle.PER_CLASS)
 class EmbeddingIT {
     private static final Page PAGE = Page.of("docs/develop/embedding.md");
+    private static final Page TEST_GUIDE = Page.of("docs/develop/test-servers.md");
+    private static final String SHADED = "target/registry-1.0.0.jar";
     private static final Path MODULAR = Path.of("src/test/embedding");
 
     @TempDir
@@ -39,10 +49,8 @@ class EmbeddingIT {
 
     @Test
     void aPomAndATestInAnEmptyFolderSucceedBesideApachesClient() throws Exception {
-        Path project = Files.createDirectories(directory.resolve("inventory"));
-        Page guide = Page.of("docs/develop/test-servers.md");
-        guide.write("pom.xml", project);
-        guide.write("src/test/java/HelloTest.java", project);
+        Path project = project("extensions");
+        TEST_GUIDE.write("src/test/java/HelloTest.java", project);
 
         String output = maven.run(0, project, "test");
 
@@ -51,8 +59,7 @@ class EmbeddingIT {
 
     @Test
     void theTestServerWorksWithEveryFrameworkBesideConflictingLibraries() throws Exception {
-        Path project = directory.resolve("isolation");
-        Distribution.copy(Path.of("src/test/isolation"), project);
+        Path project = project("isolation");
 
         String output = maven.run(0, project, "test");
 
@@ -60,22 +67,79 @@ class EmbeddingIT {
         assertTrue(output.contains("INFO io.zookit."), "the server logs through the project's SLF4J 1.7:\n" + output);
     }
 
-    @Test
-    void aProgramIsAServerWithTheVersionsOfTheBillOfMaterials() throws Exception {
-        Path project = Files.createDirectories(directory.resolve("registry"));
-        Files.write(project.resolve("pom.xml"), PAGE.shownWith("pom.xml", "zookit-bom"));
-        PAGE.write("src/main/java/Registry.java", project);
-        PAGE.write("src/main/java/Member.java", project);
-        maven.run(0, project, "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy-dependencies");
+    private static Path project(String name) throws Exception {
+        Distribution.copy(Path.of("src/test", name), directory.resolve(name));
+        return directory.resolve(name);
+    }
 
-        try (Running program = Running.start(
-                project, Map.of(), List.of(java(), "-cp", "target/classes:target/dependency/*", "Registry"))) {
-            String ready = program.awaitLine("clients on 127.0.0.1:[0-9]+");
-            try (Client client = Client.connect(ready.substring("clients on ".length()))) {
-                assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
-            }
+    @Test
+    void aSpringBootJarEmbedsAServer() throws Exception {
+        Path project = project("boot");
+        TEST_GUIDE.write("src/test/java/com/example/shop/ShopTest.java", project);
+
+        String output = maven.run(0, project, "package");
+
+        assertTrue(output.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), output);
+        try (Running program = Running.start(project, Map.of(), List.of(java(), "-jar", "target/shop-1.0.0.jar"))) {
+            assertServes(program);
+        }
+    }
+
+    @Test
+    void aShadedJarEmbedsAServerBesideConflictingLibraries() throws Exception {
+        Path project = project("shaded");
+        PAGE.writeAll(project);
+        maven.run(0, project, "package");
+
+        try (Running program = Running.start(project, Map.of(), List.of(java(), "-cp", SHADED, "Registry"))) {
+            assertServes(program);
+            assertTrue(program.text().contains("INFO io.zookit."), program.text());
         }
         assertTwoOfThreeMembersServe(project);
+        // The relocated libraries write the same formats as those of the distribution.
+        ToolRun.tool(directory, Map.of(), "verify", project.resolve("data-1").toString())
+                .expect(0);
+    }
+
+    @Test
+    void theEmbeddedJarHasNoClassOfAnotherProject() throws Exception {
+        String version = System.getProperty("zookit.version");
+        Path jar = Maven.source().resolve("assembly/embedded/target/zookit-embedded-" + version + ".jar");
+        try (ZipFile entries = new ZipFile(jar.toFile())) {
+            assertEquals(
+                    List.of(),
+                    entries.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.endsWith(".class") && !name.startsWith("io/zookit/"))
+                            .toList());
+        }
+    }
+
+    @Test
+    void anOlderNettyIsNamedAsTheCauseOfAFailedStart() throws Exception {
+        Path project = Files.createDirectories(directory.resolve("older-netty"));
+        PAGE.writeAll(project);
+        List<Path> jars = new ArrayList<>(Distribution.list(Distribution.built().lib()));
+        for (Path plugin : Distribution.list(Distribution.built().plugins())) {
+            jars.addAll(Distribution.list(plugin));
+        }
+        // Netty 4.1 lacks the API of the module netty-transport 4.2.
+        String classPath = jars.stream()
+                .filter(jar -> !jar.getFileName().toString().startsWith("netty-transport-4.2"))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+
+        ToolRun.of(project, Map.of(), List.of(java(), "-cp", classPath, "src/main/java/Registry.java"))
+                .expect(1, "requires Netty 4.2");
+    }
+
+    private static void assertServes(Running program) throws Exception {
+        String servers = program.awaitLine("clients on 127.0.0.1:[0-9]+").substring("clients on ".length());
+        try (Client client = Client.connect(servers)) {
+            client.zk().create("/a-", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+        }
+        String status = Server.word(Integer.parseInt(servers.substring(servers.indexOf(':') + 1)), "srvr");
+        assertTrue(status.contains("-zookit-" + System.getProperty("zookit.version") + ","), status);
     }
 
     private static void assertTwoOfThreeMembersServe(Path project) throws Exception {
@@ -85,17 +149,13 @@ class EmbeddingIT {
                 .toList();
         try (Running first = member(project, "1", lines);
                 Running second = member(project, "2", lines)) {
-            for (Running member : List.of(first, second)) {
-                String ready = member.awaitLine("clients on 127.0.0.1:[0-9]+");
-                try (Client client = Client.connect(ready.substring("clients on ".length()))) {
-                    assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
-                }
-            }
+            assertServes(first);
+            assertServes(second);
         }
     }
 
     private static Running member(Path project, String id, List<String> lines) {
-        Stream<String> command = Stream.of(java(), "-cp", "target/classes:target/dependency/*", "Member", id);
+        Stream<String> command = Stream.of(java(), "-cp", SHADED, "Member", id);
         return Running.start(
                 project, Map.of(), Stream.concat(command, lines.stream()).toList());
     }

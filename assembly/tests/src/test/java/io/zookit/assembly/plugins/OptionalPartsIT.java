@@ -129,11 +129,9 @@ class OptionalPartsIT {
             browser.type("test");
             browser.press("Enter");
             browser.awaitText("#history", "needs the module history");
-            browser.value("location.hash = '#/diagnostics'");
-            browser.awaitText("#diagnostics", NO_DIAGNOSTICS);
-            for (String view : List.of("Load", "Slow requests")) {
-                browser.click("#diagnostics button", view);
-                browser.awaitText("#diagnostics", NO_DIAGNOSTICS);
+            for (String view : List.of("sessions", "load", "slow")) {
+                browser.value("location.hash = '#/" + view + "'");
+                browser.awaitText("#" + view, NO_DIAGNOSTICS);
             }
         }
     }
@@ -188,7 +186,7 @@ class OptionalPartsIT {
         }
         script(made, "version", file).expect(0, "Zookit");
         Files.writeString(file, "secureClientPort=" + port);
-        script(made, "status", file).expect(1, "over TLS needs the tools");
+        script(made, "status", file).expect(1, "needs the tools");
         String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
         for (String main : List.of("org.apache.zookeeper.ZooKeeperMain", "org.apache.zookeeper.server.PurgeTxnLog")) {
             ToolRun.of(

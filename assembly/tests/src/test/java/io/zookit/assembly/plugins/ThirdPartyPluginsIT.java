@@ -10,12 +10,11 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Ledger;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds a storage on SQLite from the release archives alone, and runs three members with it and a policy file. */
+/** Builds the storage guide's SQLite plugin from the release archives alone, and runs three members with it and a policy file. */
 @Timeout(900)
 class ThirdPartyPluginsIT {
     private static final int LINES_MAX = 300;
@@ -53,12 +52,7 @@ class ThirdPartyPluginsIT {
         Path project = directory.resolve("storage-sqlite");
         Path sources = project.resolve("src/main/java/com/example/zookit/sqlite");
         Files.delete(sources.resolve("FileBlobs.java"));
-        for (String name : List.of("SqliteStorage.java", "SqliteBlobs.java")) {
-            Files.copy(
-                    Path.of("src/test/resources/sqlite", name),
-                    sources.resolve(name),
-                    StandardCopyOption.REPLACE_EXISTING);
-        }
+        Page.of("docs/extend/writing-a-storage-plugin.md").writeAll(project);
         insertBefore(project.resolve("pom.xml"), "</dependencies>", """
                 <dependency>
                     <groupId>org.xerial</groupId>
@@ -66,7 +60,6 @@ class ThirdPartyPluginsIT {
                     <version>3.53.4.0</version>
                 </dependency>
                 """);
-        insertBefore(project.resolve("src/main/java/module-info.java"), "provides", "requires java.sql;\n");
         insertBefore(
                 project.resolve("src/test/java/com/example/zookit/sqlite/SqliteFilesTest.java"),
                 "}",

@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Counts and logs limit violations. The first violation of a limit is logged immediately and later ones at most once a
@@ -54,12 +54,11 @@ public final class LimitViolations implements LimitListener {
         Violations each = of(limit);
         long count = each.count.incrementAndGet();
         if (each.speaks(clock.monotonicMillis())) {
-            LOG.atLevel(limit.onlyDelays() ? Level.INFO : Level.WARN)
-                    .log(
-                            "{} ({}; {} times so far, further occurrences are only counted)",
-                            what.get(),
-                            limit.key().isEmpty() ? "a fixed limit" : "key " + limit.key(),
-                            count);
+            BiConsumer<String, Object[]> log = limit.onlyDelays() ? LOG::info : LOG::warn;
+            String key = limit.key().isEmpty() ? "a fixed limit" : "key " + limit.key();
+            log.accept(
+                    "{} ({}; {} times so far, further occurrences are only counted)",
+                    new Object[] {what.get(), key, count});
         }
     }
 

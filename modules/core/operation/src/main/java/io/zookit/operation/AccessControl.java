@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,23 @@ public final class AccessControl {
             }
         }
         return null;
+    }
+
+    /** Returns the id of a denying authorizer, if the authorizers allow none of the permissions on a path. */
+    public Optional<String> explainDenial(List<Id> identities, String path, int permissions) {
+        if (isSuper(identities) || ZnodePath.problem(path) != null) {
+            return Optional.empty();
+        }
+        String plugin = null;
+        for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
+            if ((permissions & permission) != 0) {
+                plugin = denyingAuthorizer(identities, new AccessRequest(path, permission, List.of()));
+                if (plugin == null) {
+                    break;
+                }
+            }
+        }
+        return Optional.ofNullable(plugin);
     }
 
     /** Returns the further condition for the ACL entries of a scheme, or {@code null} if it has none. */

@@ -5,6 +5,7 @@ import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
+import io.zookit.operation.AccessControl;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.spi.metrics.Clearance;
@@ -16,6 +17,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tree.Znode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,6 +60,17 @@ public final class Administration implements StateAccess, AutoCloseable {
         }
         boolean mayAll = inspection.callOnStateThread(() -> mayAll(identities));
         return mayAll ? Clearance.GRANTED : Clearance.DENIED;
+    }
+
+    @Override
+    public Optional<String> denyingAuthorizer(
+            PeerFacts client, String scheme, byte[] credentials, String path, int permissions) {
+        AccessControl access = core.access.control();
+        if (!access.hasAuthorizers()) {
+            return Optional.empty();
+        }
+        List<Id> identities = authenticator.sessionIdentities(client, scheme, credentials);
+        return inspection.callOnStateThread(() -> access.explainDenial(identities, path, permissions));
     }
 
     /**

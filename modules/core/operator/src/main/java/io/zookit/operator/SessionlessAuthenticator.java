@@ -9,7 +9,6 @@ import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.auth.IdentityGrant;
 import io.zookit.spi.transport.PeerFacts;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +66,26 @@ final class SessionlessAuthenticator implements AutoCloseable {
         if (authScheme == null) {
             return List.of();
         }
-        List<String> ids = new ArrayList<>(authScheme.initialIdentities(client));
-        if (ids.isEmpty() || given.length > 0) {
-            ids.addAll(verify(authScheme, client, given));
-        }
         Set<Id> identities = new LinkedHashSet<>();
-        ids.forEach(id -> identities.add(new Id(scheme, id)));
+        authScheme.initialIdentities(client).forEach(id -> identities.add(new Id(scheme, id)));
+        if (identities.isEmpty() || given.length > 0) {
+            verify(authScheme, client, given).forEach(id -> identities.add(new Id(scheme, id)));
+        }
+        return withGrants(identities);
+    }
+
+    /** Returns the identities of a session, which also has those that any scheme derives from the connection. */
+    List<Id> sessionIdentities(PeerFacts client, String scheme, byte[] given) {
+        Set<Id> identities = new LinkedHashSet<>();
+        schemes.forEach((name, each) -> each.initialIdentities(client).forEach(id -> identities.add(new Id(name, id))));
+        AuthScheme authScheme = schemes.get(scheme);
+        if (authScheme != null && given.length > 0) {
+            verify(authScheme, client, given).forEach(id -> identities.add(new Id(scheme, id)));
+        }
+        return withGrants(identities);
+    }
+
+    private List<Id> withGrants(Set<Id> identities) {
         List<Id> own = List.copyOf(identities);
         if (!own.isEmpty()) {
             grants.forEach(grant -> identities.addAll(grant.grant(own)));

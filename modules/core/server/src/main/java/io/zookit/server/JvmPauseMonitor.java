@@ -5,10 +5,10 @@ import io.zookit.spi.ServerClock;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Detects pauses of the JVM or its host by measuring how late a sleeping thread wakes up. */
 final class JvmPauseMonitor {
@@ -63,11 +63,9 @@ final class JvmPauseMonitor {
         pauses.accept(pauseMillis);
         if (pauseMillis > warnMillis || pauseMillis > infoMillis) {
             // Log monitors match the beginning of this message, which is ZooKeeper's.
-            LOG.atLevel(pauseMillis > warnMillis ? Level.WARN : Level.INFO)
-                    .log(
-                            "Detected pause in JVM or host machine (eg GC): pause of approximately {} ms, with {} ms of garbage collection",
-                            pauseMillis,
-                            gcMillis);
+            Consumer<String> log = pauseMillis > warnMillis ? LOG::warn : LOG::info;
+            log.accept("Detected pause in JVM or host machine (eg GC): pause of approximately " + pauseMillis
+                    + " ms, with " + gcMillis + " ms of garbage collection");
         }
     }
 

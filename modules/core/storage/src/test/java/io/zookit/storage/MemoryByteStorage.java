@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.ZipException;
 
 /** A byte storage on the heap, which keeps its content when it is closed. A value is the blob {@code value.NAME}. */
 public final class MemoryByteStorage implements ByteStorage, BlobStore {
@@ -27,6 +28,7 @@ public final class MemoryByteStorage implements ByteStorage, BlobStore {
     private IOException syncFailure;
     private IOException getFailure;
     private boolean open;
+    private List<String> compacted = List.of();
 
     public MemoryByteStorage() {}
 
@@ -108,6 +110,21 @@ public final class MemoryByteStorage implements ByteStorage, BlobStore {
     @Override
     public void put(String name, byte[] value) {
         blobs.put("value." + name, value.clone());
+    }
+
+    @Override
+    public boolean isCorruption(Throwable failure) {
+        return failure instanceof ZipException;
+    }
+
+    /** Returns the names of the blobs at the last compaction. */
+    public List<String> compacted() {
+        return compacted;
+    }
+
+    @Override
+    public void compact() {
+        compacted = names();
     }
 
     @Override

@@ -7,11 +7,10 @@ import java.util.Optional;
 public final class ProductVersion {
     private ProductVersion() {}
 
-    /** Returns the version on the module path and on the class path, or {@code development} if the code is not packaged. */
+    /** Returns the module's version. On the class path it is a constant, because the manifest may be an application's. */
     public static String get() {
         return Optional.ofNullable(ProductVersion.class.getModule().getDescriptor())
                 .flatMap(ModuleDescriptor::rawVersion)
-                .or(() -> Optional.ofNullable(ProductVersion.class.getPackage().getImplementationVersion()))
-                .orElse("development");
+                .orElse("1.0.0");
     }
 }

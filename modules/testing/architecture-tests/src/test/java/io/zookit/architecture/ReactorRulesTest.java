@@ -3,6 +3,7 @@ package io.zookit.architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.ProductVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +63,14 @@ class ReactorRulesTest {
             published.add(text(pom(part.folder()), "artifactId"));
         }
         published.removeAll(NO_LIBRARIES);
+        published.add("zookit-embedded");
         assertEquals(published, listed);
-        assertEquals(text(pom(SourceTree.root()), "version"), text(bom, "version"));
+        String version = text(pom(SourceTree.root()), "version");
+        assertEquals(version, text(bom, "version"));
+        assertEquals(version, ProductVersion.get());
+        Element pluginParent = pom(SourceTree.root().resolve("modules/api/plugin-parent"));
+        assertEquals(version, text(pluginParent, "version"));
+        assertEquals(version, text(pluginParent, "properties", "zookit.version"));
     }
 
     /** Reason: the shipped repository copies the jars of all these modules, so a parallel build must package them first. */
@@ -131,9 +138,10 @@ class ReactorRulesTest {
         assertTrue(reactor.size() > 35 && without >= 4, reactor + ", without an artifact: " + without);
     }
 
-    /** A pom is an artifact itself; a jar is made where there is something to put into it. */
+    /** A POM is an artifact itself. A jar needs sources, or dependencies to merge. */
     private static boolean makesArtifact(Path folder, Element pom) {
         return text(pom, "packaging").equals("pom")
+                || text(pom, "build").contains("maven-shade-plugin")
                 || !SourceTree.filesBelow(folder.resolve("src/main"), "").isEmpty();
     }
 

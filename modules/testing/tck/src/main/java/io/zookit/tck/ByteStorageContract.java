@@ -177,13 +177,17 @@ public abstract class ByteStorageContract {
                     }
                     blobs.sync(NAME);
                 },
-                blobs -> blobs.delete(NAME));
+                blobs -> {
+                    blobs.delete(NAME);
+                    blobs.compact();
+                });
         try (Stream<Path> files = Files.walk(directory)) {
             long left = files.filter(Files::isRegularFile)
                     .mapToLong(file -> file.toFile().length())
                     .sum();
             assertTrue(
-                    left < parts << 19, left + " bytes remain after the deletion, so a purge would not free the disk");
+                    left < parts << 19,
+                    left + " bytes remain after delete and compact, so a purge would not free the disk");
         }
     }
 
@@ -274,7 +278,7 @@ public abstract class ByteStorageContract {
         } catch (StorageException failure) {
             if (!failure.isDamage()) {
                 throw new AssertionError(
-                        "throw CorruptStorageException for damage of " + where + ", or a member cannot repair itself",
+                        "isCorruption must return true for damage of " + where + ", or a member cannot repair itself",
                         failure);
             }
         }

@@ -91,6 +91,11 @@ final class FaultyByteStorage implements ByteStorage {
     }
 
     @Override
+    public boolean isCorruption(Throwable failure) {
+        return plugin.isCorruption(failure);
+    }
+
+    @Override
     public void close() throws Exception {
         plugin.close();
     }
@@ -144,6 +149,11 @@ final class FaultyByteStorage implements ByteStorage {
         public void delete(String name) throws Exception {
             checkWritable();
             blobs.delete(name);
+        }
+
+        @Override
+        public void compact() throws Exception {
+            blobs.compact();
         }
     }
 }

@@ -54,20 +54,6 @@ final class DiskByteStorage implements ByteStorage, BlobStore {
     }
 
     @Override
-    public byte[] get(String name) throws IOException {
-        long length = length("value." + name);
-        return length == 0 ? null : read("value." + name, 0, (int) length);
-    }
-
-    @Override
-    public void put(String name, byte[] value) throws IOException {
-        append("new", 0, value);
-        sync("new");
-        disk.rename(directory.resolve("new"), directory.resolve("value." + name));
-        disk.forceDirectory(directory);
-    }
-
-    @Override
     public void close() {}
 
     @Override
@@ -102,12 +88,8 @@ final class DiskByteStorage implements ByteStorage, BlobStore {
 
     @Override
     public byte[] read(String name, long offset) throws IOException {
-        return read(name, offset, READ_BYTES);
-    }
-
-    private byte[] read(String name, long offset, int length) throws IOException {
         try (DiskFile file = disk.open(directory.resolve(name), DiskCalls.Access.READ)) {
-            byte[] bytes = new byte[length];
+            byte[] bytes = new byte[READ_BYTES];
             return Arrays.copyOf(bytes, file.read(ByteBuffer.wrap(bytes), offset));
         } catch (NoSuchFileException absent) {
             return new byte[0];

@@ -17,8 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.jar.Attributes;
-import java.util.jar.JarInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +46,6 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
             for (String jar : new String(read(BUNDLE + "jars"), UTF_8).strip().split(",", -1)) {
                 addJar(read(BUNDLE + jar));
             }
-            defineVersion();
             for (String type : List.of("ForwardingProvider", "ForwardingLogger")) {
                 String name = classFile(LOGGING + type);
                 add(name, read("/" + name));
@@ -57,14 +54,6 @@ final class ServerClassLoader extends ClassLoader implements Function<String, Sy
             throw new UncheckedIOException("Cannot read the server from the jar of zookit-test-server", failure);
         }
         add("META-INF/services/org.slf4j.spi.SLF4JServiceProvider", (LOGGING + "ForwardingProvider").getBytes(UTF_8));
-    }
-
-    /** The server reads its version from the package of {@code ProductVersion}. */
-    private void defineVersion() throws IOException {
-        try (JarInputStream jar = new JarInputStream(new ByteArrayInputStream(read(BUNDLE + "lib/zookit-wire.jar")))) {
-            String version = jar.getManifest().getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION);
-            definePackage("io.zookit.wire", null, null, null, null, version, null, null);
-        }
     }
 
     private static byte[] read(String resource) throws IOException {

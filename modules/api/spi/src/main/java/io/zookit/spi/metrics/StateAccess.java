@@ -2,6 +2,7 @@ package io.zookit.spi.metrics;
 
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.transport.PeerFacts;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +22,19 @@ public interface StateAccess {
      * @throws ServerBusyException if the server does not respond in time
      */
     Clearance clearance(PeerFacts client, String scheme, byte[] credentials);
+
+    /**
+     * Explains a {@code NO_AUTH} response, which does not name its cause. ACLs are not considered.
+     *
+     * @param credentials those that the client's session has sent for the scheme; empty if it has sent none
+     * @param permissions the permission bits, of which the request needs any one
+     * @return the id of an authorization plugin that denies the request, or empty if the plugins allow it
+     * @throws ServerBusyException if the server does not respond in time
+     */
+    default Optional<String> denyingAuthorizer(
+            PeerFacts client, String scheme, byte[] credentials, String path, int permissions) {
+        return Optional.empty();
+    }
 
     /**
      * Takes a snapshot of the committed state and waits until it is stored.

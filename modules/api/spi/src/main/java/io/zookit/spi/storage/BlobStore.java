@@ -42,6 +42,12 @@ public interface BlobStore {
      */
     void truncate(String name, long length) throws Exception;
 
-    /** Durably and atomically deletes a blob, if it exists, and returns its space to the file system, for example by a compaction. */
+    /** Durably and atomically deletes a blob, if it exists. */
     void delete(String name) throws Exception;
+
+    /**
+     * Returns the space of deleted blobs to the file system, if {@link #delete} does not. The server calls it after it
+     * has purged segments or snapshots, concurrently with other calls. It must not block appends for long.
+     */
+    default void compact() throws Exception {}
 }

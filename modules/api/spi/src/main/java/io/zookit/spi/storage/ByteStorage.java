@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * the formats, checksums, crash recovery, history and damage reports, and it locks the directories.
  *
  * <p>Must be thread-safe. A method may throw any exception, which the server reports with the operation and the location.
- * Throw {@link CorruptStorageException} if the engine finds its own files damaged, so that an ensemble member repairs itself.
+ * If the engine can find its own files damaged, implement {@link #isCorruption}, so that an ensemble member repairs itself.
  *
  * <p>The log must be independent of the values, for example in a second database. A value records where the log ended, which
  * reveals an engine that has silently dropped the end of a damaged log.
@@ -29,11 +29,30 @@ public interface ByteStorage {
     /** Returns the store for the snapshots. */
     BlobStore snapshots();
 
-    /** Returns a value, or {@code null} if it was never written. The name consists of letters. */
-    byte @Nullable [] get(String name) throws Exception;
+    /**
+     * Returns a value, or {@code null} if it was never written. The name consists of letters.
+     *
+     * <p>By default, values are small blobs in {@link #snapshots}. Override both this method and {@link #put}, or neither.
+     * Either choice is part of the storage's format, so it cannot change once data exists.
+     */
+    default byte @Nullable [] get(String name) throws Exception {
+        return new BlobValue(snapshots(), name).read();
+    }
 
     /** Replaces a value of up to 65 KiB, atomically and durably. Called by one thread at a time. */
-    void put(String name, byte[] value) throws Exception;
+    default void put(String name, byte[] value) throws Exception {
+        new BlobValue(snapshots(), name).write(value);
+    }
+
+    /**
+     * Returns whether an exception of any method means that the engine has found its own files damaged. The server then
+     * treats it like a {@link CorruptStorageException}. Never return true for a full disk, a lock or a missing permission.
+     *
+     * @param failure the exception that was thrown; the server also calls this method for each of its causes
+     */
+    default boolean isCorruption(Throwable failure) {
+        return false;
+    }
 
     /**
      * Releases all resources. Called once if {@link #open} was called, even if that has failed. Every other call has

@@ -65,6 +65,10 @@ record Blobs(BlobStore store, PluginCalls calls) {
         calls.write("delete " + name, () -> store.delete(name));
     }
 
+    void compact() {
+        calls.write("compact the blobs", store::compact);
+    }
+
     String describe(String name) {
         return name + " in " + calls.location();
     }

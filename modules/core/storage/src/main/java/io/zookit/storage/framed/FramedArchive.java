@@ -70,6 +70,7 @@ final class FramedArchive implements StorageArchive, StorageInventory {
     @Override
     public void deleteSnapshot(long zxid) {
         snapshots.delete(zxid);
+        snapshots.compact();
     }
 
     /** Ends early if its segment is purged or truncated. A position is the offset of a frame. */

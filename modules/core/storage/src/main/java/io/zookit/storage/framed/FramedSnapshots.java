@@ -147,6 +147,7 @@ final class FramedSnapshots implements SnapshotStore {
                 valid.add(zxid);
             }
         }
+        compact();
         return valid.isEmpty() ? 0 : valid.get(valid.size() - 1);
     }
 
@@ -154,6 +155,10 @@ final class FramedSnapshots implements SnapshotStore {
     public boolean deleteAfter(long zxid) {
         zxids().stream().filter(newer -> newer > zxid).forEach(this::delete);
         return true;
+    }
+
+    void compact() {
+        blobs.compact();
     }
 
     void delete(long zxid) {

@@ -70,14 +70,14 @@ public final class FramedStorage implements Storage {
 
     /** Opens the engine, and leaves an incomplete write in place. {@link #open} may follow. */
     public synchronized void openForReading() {
-        PluginCalls inData = new PluginCalls(guard, data, onDamagedWrite);
+        PluginCalls inData = new PluginCalls(plugin, guard, data, onDamagedWrite);
         needsClosing = true;
         inData.open(() -> plugin.open(data, logDirectory));
         ValueStore values = new ChecksummedValues(plugin, inData);
         Blobs segments = new Blobs(
-                inData.read("get the log", plugin::log), new PluginCalls(guard, logDirectory, onDamagedWrite));
+                inData.read("get the log", plugin::log), new PluginCalls(plugin, guard, logDirectory, onDamagedWrite));
         // A failed snapshot does not stop the server, so it must not keep the server from starting either.
-        PluginCalls snapshotCalls = new PluginCalls(guard, data, damage -> {});
+        PluginCalls snapshotCalls = new PluginCalls(plugin, guard, data, damage -> {});
         FramedSnapshots snapshots = new FramedSnapshots(
                 new Blobs(inData.read("get the snapshots", plugin::snapshots), snapshotCalls), values, clock, repairs);
         // Even if the log turns out to be corrupt, a member needs its epochs, and a salvage needs the intact records.

@@ -6,15 +6,20 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.guard.CallGuard;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Calls a {@link ByteStorage} through a {@link CallGuard}, and turns its failures into storage exceptions. Thread-safe.
  *
  * @param onDamagedWrite receives the damage that the engine reports during a write
  */
-record PluginCalls(CallGuard guard, Path location, Consumer<CorruptStorageException> onDamagedWrite) {
+record PluginCalls(
+        ByteStorage plugin, CallGuard guard, Path location, Consumer<CorruptStorageException> onDamagedWrite) {
+    private static final int CAUSES_MAX = 16;
+
     /** A call without a result. */
     interface Action {
         void run() throws Exception;
@@ -62,11 +67,20 @@ record PluginCalls(CallGuard guard, Path location, Consumer<CorruptStorageExcept
             throw classified;
         } catch (Exception failure) {
             String message = "cannot " + attempt + " in " + location + ": " + failure;
+            if (isCorruption(failure)) {
+                throw new CorruptStorageException(message, failure);
+            }
             throw reads && UnreadableStorageException.isDeviceError(failure)
                     ? new UnreadableStorageException(message, failure)
                     : new StorageException(message, failure);
         } finally {
             guard.leave(before);
         }
+    }
+
+    private boolean isCorruption(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .anyMatch(plugin::isCorruption);
     }
 }

@@ -18,8 +18,10 @@ import io.zookit.storage.ExpectedLog;
 import io.zookit.storage.MemoryByteStorage;
 import io.zookit.storage.SampleSnapshot;
 import io.zookit.wire.BlockEncoder;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipException;
 import org.junit.jupiter.api.Test;
 
 /** The corruption that the server's formats detect, and the log across several segments. */
@@ -35,6 +37,32 @@ class FramedStorageTest {
         for (int first = 1; first < 9; first += 3) {
             storage.log().roll();
             records.write(storage.log(), first, first + 2, 5);
+        }
+    }
+
+    @Test
+    void aPurgeEndsWithACompaction() {
+        try (Storage storage = open()) {
+            writeThreeSegments(storage);
+            int before = bytes.names().size();
+
+            storage.log().purgeBefore(8);
+
+            assertEquals(before - 2, bytes.compacted().size());
+            assertEquals(bytes.names(), bytes.compacted());
+        }
+    }
+
+    @Test
+    void onlyFailuresThatThePluginRecognizesAreDamage() {
+        try (Storage storage = open()) {
+            bytes.failGets(new IOException("locked"));
+            assertFalse(
+                    assertThrows(StorageException.class, () -> storage.values().get("epoch"))
+                            .isDamage());
+
+            bytes.failGets(new IOException("wrapped", new ZipException("wrong checksum")));
+            assertThrows(CorruptStorageException.class, () -> storage.values().get("epoch"));
         }
     }
 

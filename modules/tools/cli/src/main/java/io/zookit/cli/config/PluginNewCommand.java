@@ -24,7 +24,7 @@ import picocli.CommandLine.ParentCommand;
         description = "Generate a Maven project with a working example plugin. mvn verify builds and tests it.",
         mixinStandardHelpOptions = true)
 final class PluginNewCommand extends ToolCommand {
-    private static final String POM = "pom.xml";
+    private static final String MAVEN_OPTIONS = ".mvn/maven.config";
 
     @ParentCommand
     private @Nullable PluginCommand parent;
@@ -73,9 +73,10 @@ final class PluginNewCommand extends ToolCommand {
         }
         Optional<URI> artifacts = repositoryUrl();
         Map<String, byte[]> files = template.files(TemplateFiles.of(kind));
-        artifacts.ifPresent(url -> files.computeIfPresent(
-                POM, (file, pom) -> RepositoryDeclaration.addTo(new String(pom, StandardCharsets.UTF_8), url)
-                        .getBytes(StandardCharsets.UTF_8)));
+        files.put(ProjectTemplate.PARENT_POM, TemplateFiles.of("parent").get("pom.xml"));
+        files.put(".gitignore", ("/target/\n/" + MAVEN_OPTIONS + "\n").getBytes(StandardCharsets.UTF_8));
+        artifacts.ifPresent(url -> files.put(
+                MAVEN_OPTIONS, ("-Dzookit.repository=" + url.toASCIIString() + "\n").getBytes(StandardCharsets.UTF_8)));
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path path = target.resolve(file.getKey());
             Files.createDirectories(path.getParent());

@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  * unchanged.
  */
 final class ProjectTemplate {
+    /** The project's copy of its parent POM. Maven could not find the original without a path in the project's POM. */
+    static final String PARENT_POM = ".mvn/zookit-plugin-parent.xml";
+
     /** The name of the template for each plugin kind. */
     private static final Map<String, String> WORDS = Map.of(
             "auth",
@@ -71,7 +74,8 @@ final class ProjectTemplate {
         rename("(Example|Template) plugin: ", "");
         // Remove the format check. The new names can make lines too long, which would fail the check in a freshly
         // generated project.
-        rename("(?s) *<!-- Keeps the code in one format.*?</plugin>\\n", "");
+        rename("(?s)\\R *<!-- Keeps the code in one format.*?</build>\\R", "");
+        rename("\\.\\./\\.\\./modules/api/plugin-parent/pom\\.xml", PARENT_POM);
     }
 
     private void rename(String pattern, String name) {

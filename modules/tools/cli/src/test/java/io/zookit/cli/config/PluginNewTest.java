@@ -10,9 +10,9 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,12 +42,12 @@ class PluginNewTest {
     }
 
     private URI declared() throws Exception {
-        return URI.create(DocumentBuilderFactory.newInstance()
-                .newDocumentBuilder()
-                .parse(directory.resolve("project/pom.xml").toFile())
-                .getElementsByTagName("zookit.repository")
-                .item(0)
-                .getTextContent());
+        List<String> pom = Files.readAllLines(directory.resolve("project/pom.xml"));
+        assertTrue(pom.size() <= 25, pom::toString);
+        assertTrue(pom.stream().noneMatch(line -> line.contains("file:") || line.contains("../")), pom::toString);
+        assertTrue(Files.exists(directory.resolve("project/" + ProjectTemplate.PARENT_POM)));
+        String option = Files.readString(directory.resolve("project/.mvn/maven.config"));
+        return URI.create(option.strip().replace("-Dzookit.repository=", ""));
     }
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ class ProjectTemplateTest {
                         .strip());
         String pom = text(project, "pom.xml");
         assertTrue(pom.contains("<artifactId>storage-my-store</artifactId>"), pom);
-        assertTrue(pom.contains("maven-dependency-plugin") && !pom.contains("spotless"), pom);
+        assertTrue(pom.contains("<relativePath>" + ProjectTemplate.PARENT_POM + "<"), pom);
         project.forEach((name, content) -> {
             String all = name + "\n" + new String(content, StandardCharsets.UTF_8);
             assertFalse(all.toLowerCase(java.util.Locale.ROOT).contains("journal") || all.contains("example"), all);
