@@ -148,6 +148,9 @@ class AssembleIT {
         Distribution.copy(
                 Maven.optionalPlugin("transport-selector"),
                 kit.directory().resolve("optional-plugins/transport-selector"));
+        Files.copy(
+                Distribution.built().directory().resolve("optional-parts.txt"),
+                kit.directory().resolve("optional-parts.txt"));
         Path programs = Files.createDirectory(directory.resolve("programs"));
         for (Path place : List.of(Path.of("/usr/bin"), Path.of("/bin"))) {
             for (Path program : Distribution.list(place)) {
