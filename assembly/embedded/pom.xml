@@ -15,7 +15,23 @@
     <description>The server and its standard plugins in one jar, with relocated libraries that cannot conflict with an application's.</description>
 
     <dependencies>
-        <!-- Shared with the application and its plugins. -->
+        <!-- Shared with the application, its plugins and zookit-client. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-sasl</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-subtree</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-tls</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-wire</artifactId>
+        </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-spi</artifactId>
@@ -139,6 +155,27 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <!-- Removes the libraries that this jar lacks from NOTICE. The license terms remain. -->
+                    <execution>
+                        <id>notice</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <property name="notice" location="${project.build.outputDirectory}/META-INF/NOTICE"/>
+                                <replaceregexp file="${notice}" encoding="UTF-8" flags="gm" match="^\S.*\((jline|logback|nimbus|picocli|slf4j|zookit-console)-\*\.jar\).*\n(.+\n)*|^Under the Eclipse.*\n-+\n" replace=""/>
+                                <replaceregexp file="${notice}" encoding="UTF-8" match="A distribution bundles.*\n.*" replace="This jar contains the following libraries, relocated to the package io.zookit.shaded."/>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <!-- Otherwise a second build would merge into the result of the first. -->
@@ -165,6 +202,10 @@
                                 <excludes>
                                     <exclude>io.zookit:zookit-spi</exclude>
                                     <exclude>io.zookit:zookit-model</exclude>
+                                    <exclude>io.zookit:zookit-sasl</exclude>
+                                    <exclude>io.zookit:zookit-subtree</exclude>
+                                    <exclude>io.zookit:zookit-tls</exclude>
+                                    <exclude>io.zookit:zookit-wire</exclude>
                                     <exclude>org.slf4j:*</exclude>
                                     <exclude>org.jetbrains:annotations</exclude>
                                 </excludes>

@@ -1,5 +1,6 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
     <modelVersion>4.0.0</modelVersion>
+    <!-- Maven needs the location of Zookit's artifacts: -Dzookit.repository=URL, as an option or in .mvn/maven.config. -->
     <parent>
         <groupId>io.zookit</groupId>
         <artifactId>zookit-plugin-parent</artifactId>

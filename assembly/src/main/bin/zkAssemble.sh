@@ -147,6 +147,7 @@ print_notice() {
     [ "$keep" = no ] || printf '%s\n' "$line"
     previous="$line"
   done
+  [ ! -d "$work/runtime" ] || printf '\nA Java runtime is in runtime/, and its licenses are in runtime/legal/.\n'
   for jar in "${jars[@]}"; do
     if [[ "${jar##*/}" != zookit-* && "$listed" != *" ${jar##*/} "* ]]; then
       printf '\nAdded to this distribution (%s)\n  %s is under the license of its authors, not under those above.\n' "${jar##*/}" "${jar#"$work"/}"

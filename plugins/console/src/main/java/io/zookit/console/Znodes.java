@@ -111,8 +111,8 @@ final class Znodes implements AutoCloseable {
         if (response.code() == ErrorCode.NO_AUTH) {
             throw new RefusedException(
                     RefusedException.FORBIDDEN,
-                    "this view is for operators; log in as a superuser, or as a user who may write "
-                            + ZnodePath.CONFIG);
+                    "this view is for operators; log in as a superuser, or as a user who may write " + ZnodePath.CONFIG
+                            + " under its ACL and any authorization policy");
         }
         if (response.code() != ErrorCode.OK) {
             throw RefusedException.of(response.code(), "the query");

@@ -104,6 +104,7 @@ public final class Purger {
             purgeByCount(count);
         }
         reportHistoryStart();
+        reclaimSpace();
     }
 
     /** Applies the policy on the calling thread.  */
@@ -114,6 +115,7 @@ public final class Purger {
             }
         }
         reportHistoryStart();
+        reclaimSpace();
     }
 
     private void run(boolean afterSnapshot) {
@@ -128,6 +130,9 @@ public final class Purger {
                 }
             }
             reportHistoryStart();
+            if (!afterSnapshot) {
+                reclaimSpace();
+            }
             failing = false;
         } catch (CancellationException leaderLost) {
             LOG.debug("Purge postponed because the server has lost its leader or is stopping");
@@ -150,6 +155,11 @@ public final class Purger {
         } else if (afterSnapshot) {
             purgeByCount(policy.snapshots());
         }
+    }
+
+    /** May take long, so it runs neither under the purge lock nor on the snapshot thread. */
+    private void reclaimSpace() {
+        storage.inventory().ifPresent(StorageInventory::reclaimSpace);
     }
 
     /** Reads the disk without the purge lock, because a role change waits for that lock. */

@@ -94,7 +94,7 @@ final class SessionSecret {
     private static SessionPasswords compatible() {
         LOG.warn(
                 "Session passwords can be derived from session ids, for compatibility with Apache ZooKeeper"
-                        + " servers in the ensemble. Once all members run Zookit, set the same {} on every member",
+                        + " servers in the ensemble. Once all members run Zookit and you need no rollback, set the same {} on every member",
                 KEY);
         return SessionPasswords.compatible();
     }

@@ -48,9 +48,12 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
             attempt(errors, () -> TrustedGateways.check(config, plugins.authSchemes(), Additions.find()));
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
-                attempt(errors, () -> validateData(config, plugins));
-                DataDirectories.outdatedApacheData(config).forEach(text -> errors.add(Problem.warning(text + ".")));
-                UnencodedData.warnings(config).forEach(text -> errors.add(Problem.warning(text + ".")));
+                attempt(errors, () -> {
+                    validateData(config, plugins);
+                    // These advise removing other data, which is safe only beside valid data.
+                    DataDirectories.outdatedApacheData(config).forEach(text -> errors.add(Problem.warning(text + ".")));
+                    UnencodedData.warnings(config).forEach(text -> errors.add(Problem.warning(text + ".")));
+                });
                 attempt(errors, () -> ServerIdentity.of(config));
                 attempt(errors, () -> SessionSecret.configured(config));
             }

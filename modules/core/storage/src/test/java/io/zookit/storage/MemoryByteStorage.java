@@ -123,7 +123,7 @@ public final class MemoryByteStorage implements ByteStorage, BlobStore {
     }
 
     @Override
-    public void compact() {
+    public void reclaimSpace() {
         compacted = names();
     }
 

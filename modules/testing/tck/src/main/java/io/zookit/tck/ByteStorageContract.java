@@ -179,7 +179,7 @@ public abstract class ByteStorageContract {
                 },
                 blobs -> {
                     blobs.delete(NAME);
-                    blobs.compact();
+                    blobs.reclaimSpace();
                 });
         try (Stream<Path> files = Files.walk(directory)) {
             long left = files.filter(Files::isRegularFile)
@@ -187,7 +187,7 @@ public abstract class ByteStorageContract {
                     .sum();
             assertTrue(
                     left < parts << 19,
-                    left + " bytes remain after delete and compact, so a purge would not free the disk");
+                    left + " bytes remain after delete and reclaimSpace, so a purge would not free the disk");
         }
     }
 

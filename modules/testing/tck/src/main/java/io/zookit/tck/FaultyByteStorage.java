@@ -152,8 +152,8 @@ final class FaultyByteStorage implements ByteStorage {
         }
 
         @Override
-        public void compact() throws Exception {
-            blobs.compact();
+        public void reclaimSpace() throws Exception {
+            blobs.reclaimSpace();
         }
     }
 }

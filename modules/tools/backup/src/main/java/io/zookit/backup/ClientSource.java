@@ -144,7 +144,7 @@ final class ClientSource implements BackupSource {
                 switch (code) {
                     case NO_AUTH ->
                         what
-                                + ": permission denied. Use the credentials of the superuser (--auth) or of a user with READ permission.";
+                                + ": permission denied by an ACL or an authorization policy. Use the credentials of the superuser (--auth) or of a user with READ permission.";
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH -> Connection.REQUIRED;
                     case UNIMPLEMENTED, MARSHALLING_ERROR ->
                         what + ": the server rejected a request that backups need: " + code

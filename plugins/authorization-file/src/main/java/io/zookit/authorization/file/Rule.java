@@ -15,11 +15,14 @@ record Rule(String path, int permissions, Id identity) {
     private static final Pattern LINE =
             Pattern.compile(VALUE + "\\s+([cdrwa]+|-)\\s+([a-z0-9-]+):" + VALUE + "(?:\\s+#.*)?");
     /** Anything else may be meant as a wildcard, a prefix, a separator or a comment. */
-    private static final Pattern PLAIN_PATH = Pattern.compile("[\\p{L}\\p{N}/._@=+-]*[\\p{L}\\p{N}/]");
+    private static final Pattern PLAIN_PATH = Pattern.compile("(?!.*/[._@=+-]+/)[\\p{L}\\p{N}/._@=+-]*[\\p{L}\\p{N}/]");
 
     private static final Pattern PLAIN_ID = Pattern.compile("[\\p{L}\\p{N}/._@=+:-]*[\\p{L}\\p{N}=]");
 
-    private static final Pattern DIGEST = Pattern.compile("[^:]*:[A-Za-z0-9+/]{22,}={0,2}");
+    /** A mistake even in quotes: a wildcard, an invisible character, or a space at either end. */
+    private static final Pattern MISTAKE = Pattern.compile("[*\\p{C}\\p{Z}&&[^ ]]|^ | $");
+
+    private static final Pattern DIGEST = Pattern.compile("[^:]*:(?:[A-Za-z0-9+/]{22,}={1,2}|[A-Za-z0-9+/]{64})");
     private static final Pattern IPV4 = Pattern.compile("(?:(?:25[0-5]|(?:2[0-4]|1\\d|[1-9])?\\d)(?:\\.(?!$)|$)){4}");
     /** The letters of the permissions, in the order of their bits. */
     private static final String LETTERS = "rwcda";
@@ -38,12 +41,15 @@ record Rule(String path, int permissions, Id identity) {
         Matcher fields = LINE.matcher(line);
         require(
                 fields.matches(),
-                "expected PATH PERMISSIONS SCHEME:ID, with one identity, separated by ordinary spaces");
+                "expected PATH PERMISSIONS SCHEME:ID, such as /app rw sasl:alice, with lowercase permissions and scheme, one identity and ordinary spaces");
         String path = value(fields.group(1), PLAIN_PATH, "A rule covers its whole subtree without a wildcard", "path");
         String problem = ZnodePath.problem(path);
         if (problem != null) {
             throw new IllegalArgumentException(problem);
         }
+        require(
+                !fields.group(4).matches("[^:]*:[cdrwa]+") || fields.group(3).equals("ip"),
+                "the permissions belong before the identity");
         Id identity =
                 identity(fields.group(3), value(fields.group(4), PLAIN_ID, "A rule names exactly one identity", "id"));
         int permissions = fields.group(2)
@@ -58,14 +64,16 @@ record Rule(String path, int permissions, Id identity) {
     }
 
     private static String value(String field, Pattern plain, String advice, String name) {
-        if (field.startsWith("\"")) {
-            return field.substring(1, field.length() - 1);
-        }
+        boolean quoted = field.startsWith("\"");
+        String value = quoted ? field.substring(1, field.length() - 1) : field;
         require(
-                plain.matcher(field).matches(),
-                "the " + name + " contains punctuation or an invisible character. " + advice
-                        + ". To use the characters literally, put the " + name + " in double quotes");
-        return field;
+                !MISTAKE.matcher(value).find(),
+                "the " + name + " contains a wildcard or an invisible character. " + advice);
+        require(
+                quoted || plain.matcher(value).matches(),
+                "the " + name + " contains punctuation. " + advice
+                        + ". Only if the characters are part of the name, put the " + name + " in double quotes");
+        return value;
     }
 
     private static Id identity(String scheme, String id) {
@@ -82,7 +90,7 @@ record Rule(String path, int permissions, Id identity) {
             case "ip" -> {
                 return new Id(scheme, address(id));
             }
-            default -> {}
+            default -> require(!id.contains(","), "expected one identity; write a line for each");
         }
         return new Id(scheme, id);
     }

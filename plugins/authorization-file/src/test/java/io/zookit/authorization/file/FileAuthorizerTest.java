@@ -125,6 +125,15 @@ class FileAuthorizerTest extends AuthorizerContract {
                 "/ r ip:10.0.0.256",
                 "/ r ip:10.0.0",
                 "/secret/* - world:anyone",
+                "\"/secret/*\" - world:anyone",
+                "\"/secret \" - world:anyone",
+                "\"/secret\u00a0\" - world:anyone",
+                "/t/+/secret - world:anyone",
+                "/t/.../secret - world:anyone",
+                "/ r sasl:\"*\"",
+                "/ r sasl:\"alice, bob\"",
+                "/ r digest:bob:Xk3vQ9mT2pL8wZ5rN7cY4bHs",
+                "/ r sasl:alice:cdrwa",
                 "/secret: - world:anyone",
                 "/secret, - world:anyone",
                 "/secret\u00a0 - world:anyone",
@@ -160,9 +169,9 @@ class FileAuthorizerTest extends AuthorizerContract {
     @Test
     void quotedValuesAreLiteral() throws IOException {
         FileAuthorizer authorizer = started(
-                "\"/a #*\" r sasl:bob # comment", "/b r x509:\"CN=a b,O=c\"", "/c r ip:::1", "/c r ip:10.0.0.255");
+                "\"/a #+\" r sasl:bob # comment", "/b r x509:\"CN=a b,O=c\"", "/c r ip:::1", "/c r ip:10.0.0.255");
 
-        assertTrue(bobReads(authorizer, "/a #*/x"));
+        assertTrue(bobReads(authorizer, "/a #+/x"));
         assertFalse(bobReads(authorizer, "/a #x"));
         assertTrue(authorizer.allows(List.of(new Id("x509", "CN=a b,O=c")), new AccessRequest("/b", READ)));
         for (String address : List.of("0:0:0:0:0:0:0:1", "10.0.0.255")) {

@@ -34,6 +34,7 @@ final class JournalStorage implements ByteStorage {
         return snapshots;
     }
 
+    /** Optional, like {@link #put}: by default, values are blobs. That choice cannot change once data exists. */
     @Override
     public byte[] get(String name) throws IOException {
         try {

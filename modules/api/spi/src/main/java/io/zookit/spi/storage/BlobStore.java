@@ -46,8 +46,9 @@ public interface BlobStore {
     void delete(String name) throws Exception;
 
     /**
-     * Returns the space of deleted blobs to the file system, if {@link #delete} does not. The server calls it after it
-     * has purged segments or snapshots, concurrently with other calls. It must not block appends for long.
+     * Returns the space of deleted blobs to the file system, if {@link #delete} does not. The server calls it in the
+     * background after deletions, concurrently with other calls, and again after a failure. It may take long, but must
+     * not block appends for long.
      */
-    default void compact() throws Exception {}
+    default void reclaimSpace() throws Exception {}
 }

@@ -4,14 +4,17 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a value in blobs named {@code value.NAME.GENERATION}, with the name in hexadecimal. A blob holds a format
- * version of one byte, and the value. The lowest generation is current, and generation 0 stands for no value. A write
- * syncs the next generation and then deletes the current one, so a crash leaves either the old or the new value.
+ * Stores a value in blobs named {@code value.NAME.GENERATION}, with the name in hexadecimal. A blob holds the format
+ * version in one byte, the value, and a CRC32C of both. The highest intact generation is current, and generation 0
+ * stands for no value. A write syncs the next generation and then deletes the others, so a crash leaves either the old or
+ * the new value.
  *
  * <p>Reads may run concurrently with one write.
  */
@@ -19,28 +22,28 @@ record BlobValue(BlobStore blobs, String name) {
     private static final byte VERSION = 1;
 
     byte @Nullable [] read() throws Exception {
-        long current = current();
-        while (current > 0) {
-            ByteArrayOutputStream stored = new ByteArrayOutputStream();
-            byte[] part;
-            do {
-                part = blobs.read(blob(current), stored.size());
-                stored.writeBytes(part);
-            } while (part.length > 0);
-            long previous = current;
-            current = current();
-            if (current == previous) {
-                return decode(stored.toByteArray());
+        List<Long> generations = generations();
+        while (!generations.isEmpty()) {
+            for (long generation : generations) {
+                if (generation == 0) {
+                    return null;
+                }
+                byte[] stored = content(generation);
+                byte[] value = stored.length <= Integer.BYTES
+                        ? new byte[0]
+                        : Arrays.copyOfRange(stored, 1, stored.length - Integer.BYTES);
+                if (Arrays.equals(stored, encode(value))) {
+                    return value;
+                }
+            }
+            // A concurrent write may have replaced the listed blobs.
+            List<Long> listed = generations;
+            generations = generations();
+            if (generations.equals(listed)) {
+                throw new CorruptStorageException("the value " + name + " is corrupt: the checksum is wrong");
             }
         }
         return null;
-    }
-
-    private byte[] decode(byte[] stored) {
-        if (stored.length == 0 || stored[0] != VERSION) {
-            throw new CorruptStorageException("the value " + name + " is corrupt: the header is wrong");
-        }
-        return Arrays.copyOfRange(stored, 1, stored.length);
     }
 
     void write(byte[] value) throws Exception {
@@ -49,26 +52,37 @@ record BlobValue(BlobStore blobs, String name) {
             create(0, new byte[0]);
             generations = List.of(0L);
         }
-        for (long interrupted : generations.subList(1, generations.size())) {
-            blobs.delete(blob(interrupted));
+        create(generations.get(0) + 1, value);
+        for (long older : generations) {
+            blobs.delete(blob(older));
         }
-        long current = generations.get(0);
-        create(current + 1, value);
-        blobs.delete(blob(current));
     }
 
     private void create(long generation, byte[] value) throws Exception {
-        byte[] stored =
-                ByteBuffer.allocate(1 + value.length).put(VERSION).put(value).array();
-        blobs.append(blob(generation), 0, stored);
+        blobs.append(blob(generation), 0, encode(value));
         blobs.sync(blob(generation));
     }
 
-    private long current() throws Exception {
-        List<Long> generations = generations();
-        return generations.isEmpty() ? 0 : generations.get(0);
+    private static byte[] encode(byte[] value) {
+        ByteBuffer stored = ByteBuffer.allocate(1 + value.length + Integer.BYTES)
+                .put(VERSION)
+                .put(value);
+        CRC32C checksum = new CRC32C();
+        checksum.update(stored.array(), 0, stored.position());
+        return stored.putInt((int) checksum.getValue()).array();
     }
 
+    private byte[] content(long generation) throws Exception {
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        byte[] part;
+        do {
+            part = blobs.read(blob(generation), stored.size());
+            stored.writeBytes(part);
+        } while (part.length > 0);
+        return stored.toByteArray();
+    }
+
+    /** Returns the generations, highest first. */
     private List<Long> generations() throws Exception {
         String prefix = prefix();
         return blobs.names().stream()
@@ -76,7 +90,7 @@ record BlobValue(BlobStore blobs, String name) {
                 .map(blob -> blob.substring(prefix.length()))
                 .filter(suffix -> suffix.matches("[0-9]{1,18}"))
                 .map(Long::valueOf)
-                .sorted()
+                .sorted(Comparator.reverseOrder())
                 .toList();
     }
 

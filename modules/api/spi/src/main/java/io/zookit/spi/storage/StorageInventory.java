@@ -25,4 +25,10 @@ public interface StorageInventory {
 
     /** Durably deletes a snapshot, if it exists. */
     void deleteSnapshot(long zxid);
+
+    /**
+     * Returns the space of deleted data to the file system, if deleting does not. Called every few seconds in the
+     * background, so it must return at once if nothing has been deleted. No election or write waits for it.
+     */
+    default void reclaimSpace() {}
 }

@@ -7,11 +7,19 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A plugin's {@link BlobStore}, whose methods throw only {@link StorageException}. Thread-safe. */
-record Blobs(BlobStore store, PluginCalls calls) {
+/**
+ * A plugin's {@link BlobStore}, whose methods throw only {@link StorageException}. Thread-safe.
+ *
+ * @param hasGarbage whether a blob has been deleted since the space was last reclaimed
+ */
+record Blobs(BlobStore store, PluginCalls calls, AtomicBoolean hasGarbage) {
+    Blobs(BlobStore store, PluginCalls calls) {
+        this(store, calls, new AtomicBoolean());
+    }
     /**
      * Returns a match for each name that starts with a prefix.
      *
@@ -63,10 +71,19 @@ record Blobs(BlobStore store, PluginCalls calls) {
 
     void delete(String name) {
         calls.write("delete " + name, () -> store.delete(name));
+        hasGarbage.set(true);
     }
 
-    void compact() {
-        calls.write("compact the blobs", store::compact);
+    void reclaimSpace() {
+        if (!hasGarbage.getAndSet(false)) {
+            return;
+        }
+        try {
+            calls.write("reclaim the space of deleted blobs", store::reclaimSpace);
+        } catch (StorageException failure) {
+            hasGarbage.set(true);
+            throw failure;
+        }
     }
 
     String describe(String name) {

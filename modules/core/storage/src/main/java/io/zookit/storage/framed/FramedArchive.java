@@ -70,7 +70,15 @@ final class FramedArchive implements StorageArchive, StorageInventory {
     @Override
     public void deleteSnapshot(long zxid) {
         snapshots.delete(zxid);
-        snapshots.compact();
+    }
+
+    @Override
+    public void reclaimSpace() {
+        try {
+            log.reclaimSpace();
+        } finally {
+            snapshots.reclaimSpace();
+        }
     }
 
     /** Ends early if its segment is purged or truncated. A position is the offset of a frame. */

@@ -238,7 +238,6 @@ final class FramedLog implements TransactionLog {
     @Override
     public void purgeBefore(long zxid) {
         index.exclusively(() -> purge(zxid));
-        blobs.compact();
     }
 
     private void purge(long zxid) {

@@ -147,7 +147,6 @@ final class FramedSnapshots implements SnapshotStore {
                 valid.add(zxid);
             }
         }
-        compact();
         return valid.isEmpty() ? 0 : valid.get(valid.size() - 1);
     }
 
@@ -157,8 +156,8 @@ final class FramedSnapshots implements SnapshotStore {
         return true;
     }
 
-    void compact() {
-        blobs.compact();
+    void reclaimSpace() {
+        blobs.reclaimSpace();
     }
 
     void delete(long zxid) {

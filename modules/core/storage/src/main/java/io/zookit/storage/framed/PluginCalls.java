@@ -79,8 +79,13 @@ record PluginCalls(
     }
 
     private boolean isCorruption(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .anyMatch(plugin::isCorruption);
+        try {
+            return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .limit(CAUSES_MAX)
+                    .anyMatch(plugin::isCorruption);
+        } catch (RuntimeException undecided) {
+            failure.addSuppressed(new IllegalStateException("isCorruption has failed", undecided));
+            return false;
+        }
     }
 }

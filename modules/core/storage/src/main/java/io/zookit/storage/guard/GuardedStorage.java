@@ -219,6 +219,11 @@ public final class GuardedStorage implements Storage {
         public void deleteSnapshot(long zxid) {
             guard.run(() -> given.deleteSnapshot(zxid));
         }
+
+        @Override
+        public void reclaimSpace() {
+            guard.run(given::reclaimSpace);
+        }
     }
 
     private record Values(ValueStore given, CallGuard guard) implements ValueStore {

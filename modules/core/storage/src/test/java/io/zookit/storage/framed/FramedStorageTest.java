@@ -41,12 +41,15 @@ class FramedStorageTest {
     }
 
     @Test
-    void aPurgeEndsWithACompaction() {
+    void spaceIsReclaimedOnlyAfterDeletionsAndOutsideThePurge() {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
+            storage.inventory().orElseThrow().reclaimSpace();
             int before = bytes.names().size();
 
             storage.log().purgeBefore(8);
+            assertEquals(List.of(), bytes.compacted());
+            storage.inventory().orElseThrow().reclaimSpace();
 
             assertEquals(before - 2, bytes.compacted().size());
             assertEquals(bytes.names(), bytes.compacted());

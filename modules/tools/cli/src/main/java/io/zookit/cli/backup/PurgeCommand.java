@@ -16,6 +16,7 @@ import io.zookit.config.ToolTarget;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.storage.StoredData;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
@@ -264,6 +265,7 @@ public final class PurgeCommand extends ToolCommand {
         if (storage.snapshots().zxids().size() < before) {
             storage.log().purgeBefore(oldest + 1);
         }
+        storage.inventory().ifPresent(StorageInventory::reclaimSpace);
         printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()), out);
         return exitCode(
                 reclaim

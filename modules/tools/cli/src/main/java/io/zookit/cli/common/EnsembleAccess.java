@@ -252,7 +252,7 @@ public final class EnsembleAccess {
                 switch (code) {
                     case NO_AUTH ->
                         "Permission denied: this command requires write permission on " + ZnodePath.CONFIG
-                                + ", like reconfig. " + SUPERUSER_ADVICE;
+                                + ", like reconfig, in its ACL and in any authorization policy. " + SUPERUSER_ADVICE;
                     case AUTH_FAILED -> "Authentication failed: the server rejected the credentials.";
                     case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
                         "The server requires authentication. Provide credentials for a scheme in its enforce.auth.schemes.";

@@ -51,7 +51,7 @@ final class MigrationNotes {
     private void administration() {
         if (config.flag("admin.enableServer") && !has("admin.serverAddress")) {
             add(
-                    "the admin server listens only on loopback. For remote probes and monitoring, set admin.serverAddress=0.0.0.0");
+                    "the admin server listens only on loopback. For remote probes, set admin.remoteProbes=true. For all commands, restrict the ACL of / and set admin.serverAddress=0.0.0.0");
         }
     }
 

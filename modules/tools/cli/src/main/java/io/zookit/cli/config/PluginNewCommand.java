@@ -74,7 +74,11 @@ final class PluginNewCommand extends ToolCommand {
         Optional<URI> artifacts = repositoryUrl();
         Map<String, byte[]> files = template.files(TemplateFiles.of(kind));
         files.put(ProjectTemplate.PARENT_POM, TemplateFiles.of("parent").get("pom.xml"));
-        files.put(".gitignore", ("/target/\n/" + MAVEN_OPTIONS + "\n").getBytes(StandardCharsets.UTF_8));
+        boolean isLocal =
+                artifacts.filter(url -> "file".equals(url.getScheme())).isPresent();
+        files.put(
+                ".gitignore",
+                ("/target/\n" + (isLocal ? "/" + MAVEN_OPTIONS + "\n" : "")).getBytes(StandardCharsets.UTF_8));
         artifacts.ifPresent(url -> files.put(
                 MAVEN_OPTIONS, ("-Dzookit.repository=" + url.toASCIIString() + "\n").getBytes(StandardCharsets.UTF_8)));
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
