@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         name = "stored-membership",
         aliases = "members",
         description = {
-            "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace" + " it.",
+            "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
             "With reconfigEnabled=true, a server starts with the newer of the two. Exits with 1 if their"
                     + " addresses differ, or if --replace changes nothing."
         },
