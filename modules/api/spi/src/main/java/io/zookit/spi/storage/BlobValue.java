@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores a value in blobs named {@code value.NAME.GENERATION}, with the name in hexadecimal. A blob holds the format
  * version in one byte, the value, and a CRC32C of both. The highest intact generation is current, and generation 0
- * stands for no value. A write syncs the next generation and then deletes the others, so a crash leaves either the old or
+ * represents no value. A write syncs the next generation and then deletes the others, so a crash leaves either the old or
  * the new value.
  *
  * <p>Reads may run concurrently with one write.
