@@ -73,9 +73,11 @@ class OldNamesIT {
             String apache = System.getProperty("java.class.path");
             String theirPackage = "org.apache.zookeeper.server.";
             Path log = only("log.");
+            // Zookit keeps the quote that versions before 3.10 print before a deleted path.
             assertEquals(
                     java(0, apache, theirPackage + "persistence.TxnLogToolkit", log)
-                            .replace("}\n]", "}]"),
+                            .replace("}\n]", "}]")
+                            .replace(" delete /", " delete '/"),
                     script(0, "zkTxnLogToolkit.sh", log));
             Path snapshot = only("snapshot.");
             List<String> theirs = java(0, apache, theirPackage + "SnapshotFormatter", snapshot)
