@@ -49,7 +49,7 @@ class UsageIT {
                 client.zk().getData("/app", true, null);
                 client.zk().create("/app/x-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
             }
-            try (Running top = top(address)) {
+            try (Running top = top(address, "--all")) {
                 assertEquals(0, top.exitCode(), top::text);
                 String text = top.text();
                 for (String line : List.of(

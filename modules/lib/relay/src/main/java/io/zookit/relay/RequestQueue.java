@@ -38,6 +38,8 @@ final class RequestQueue {
     /** The latest activity of the client that has been passed on. */
     private long reportedMillis = Long.MIN_VALUE;
 
+    private boolean hasSent;
+
     // The numbers of requests in flight by their overlap, and the latest write among them.
     private int writes;
     private int dataReads;
@@ -59,9 +61,18 @@ final class RequestQueue {
         }
     }
 
-    /** Adds a ping for a client whose requests do not reach the member yet. A client that keeps sending requests sends no pings itself. */
+    /** Records the connect request, which renews the session like any other. */
+    void connecting(long now) {
+        reportedMillis = now;
+    }
+
+    /**
+     * Adds a ping for a client whose requests do not reach the member yet. A client that keeps sending requests sends no pings itself. The ping
+     * never overtakes the first login, because a member that enforces authentication would close the connection.
+     */
     void keepAlive(long now, int timeoutMillis) {
-        if (now - timeoutMillis / 8 > reportedMillis) {
+        boolean awaitsLogin = !hasSent && !held.isEmpty() && held.element().authenticates();
+        if (!awaitsLogin && now - timeoutMillis / 8 > reportedMillis) {
             reportedMillis = now;
             Request ping = Request.keepAlive(now);
             bytes += Frames.heapBytes(ping.frame());
@@ -84,6 +95,7 @@ final class RequestQueue {
         }
         (next.kind() == Kind.PING ? pings : inFlight).add(held.remove());
         count(next, 1);
+        hasSent = true;
         reportedMillis = Math.max(reportedMillis, next.receivedMillis());
         lastWriteCxid = next.kind() == Kind.WRITE ? RelayConnect.cxid(next.xid()) : lastWriteCxid;
         return next;

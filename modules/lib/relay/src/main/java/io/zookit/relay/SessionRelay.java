@@ -143,6 +143,7 @@ public final class SessionRelay<M> {
     private void begin(ConnectRequest request, long now) {
         handshake = new SessionHandshake(request, options.heartbeatMillis(), client);
         phase = Phase.DETACHED;
+        stream.requests().connecting(now);
         stream.passesRenewalKeys((request.protocolVersion() & ChangesRequest.ABILITY) != 0);
         // A client's own reconnect is unconditional, so it must not be repeated when the client may have gone
         // elsewhere.

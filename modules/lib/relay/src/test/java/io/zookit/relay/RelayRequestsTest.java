@@ -195,6 +195,20 @@ class RelayRequestsTest extends RelayFixture {
     }
 
     @Test
+    void noPingPrecedesALoginThatArrivesInPartsOrWaitsForAMove() {
+        relay.clientActive(now);
+        assertXids(toMember);
+
+        relay.move(now);
+        client(1, OpCode.SASL, "token");
+        now += TIMEOUT / 4;
+        relay.clientActive(now);
+        accept();
+
+        assertXids(toMember, Xid.RELAY_RESUME, 1);
+    }
+
+    @Test
     void onlyTheNextOrdinaryResponseIsPassedOnInParts() {
         assertFalse(relay.partialFrame(frame(1, 10L, 0), now), "no request is in flight");
         client(1, OpCode.SASL, "token");
