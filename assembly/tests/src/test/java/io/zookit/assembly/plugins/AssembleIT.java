@@ -176,6 +176,10 @@ class AssembleIT {
                                 "conf"))
                 .expect(0);
 
+        // JUnit would log a warning for each link.
+        for (Path link : Distribution.list(programs)) {
+            Files.delete(link);
+        }
         Distribution moved = new Distribution(Files.move(directory.resolve("made"), directory.resolve("moved")));
         try (Server server = Server.start(moved, directory.resolve("server"), settings);
                 Client client = Client.connect(server)) {
