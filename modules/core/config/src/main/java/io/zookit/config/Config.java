@@ -195,11 +195,15 @@ public final class Config {
         public Config build() {
             List<ConfigEntry> written = new ArrayList<>(entries.values());
             boolean hasPort = entries.containsKey("clientPort");
-            if (written.stream().anyMatch(hasPort ? SecureClientAddress::hasThirdField : Builder::hasClientField)) {
-                if (!entries.containsKey(MyidFile.KEY)) {
-                    MyidFile.read(written).ifPresent(written::add);
-                }
-            } else if (!hasPort && !entries.containsKey("secureClientPort")) {
+            boolean linesHavePorts = written.stream().anyMatch(Builder::hasClientField);
+            // Without the id, these keys override the plaintext address of the server line instead of conflicting.
+            boolean needsId = hasPort || entries.containsKey("clientPortAddress")
+                    ? written.stream().anyMatch(SecureClientAddress::hasThirdField)
+                    : linesHavePorts;
+            if (needsId && !entries.containsKey(MyidFile.KEY)) {
+                MyidFile.read(written).ifPresent(written::add);
+            }
+            if (!linesHavePorts && !hasPort && !entries.containsKey("secureClientPort")) {
                 written.add(new ConfigEntry("clientPort", "0", new Origin.Default()));
             }
             return new Config(written, systemProperties, List.of(), true);

@@ -199,6 +199,15 @@ class ClientListenerTest {
     }
 
     @Test
+    void anEmbeddedMemberTakesItsHostFromTheKeyIfThatIsSet() throws IOException {
+        for (String field : List.of(";2181", ";10.0.0.1:2181")) {
+            assertEquals(
+                    new Ensemble.ClientAddress("127.0.0.1", 2181),
+                    embedded(field, Map.of("clientPortAddress", "127.0.0.1")).clientAddress(1));
+        }
+    }
+
+    @Test
     void anEmbeddedMemberWithATlsLineHasNoPlaintextPort() throws IOException {
         for (Config config : List.of(
                 embedded(";;127.0.0.1:2281", Map.of()),

@@ -28,7 +28,7 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
      * Determines the identity. Host names are resolved here, so that an unknown one fails startup before recovery,
      * which may take a long time.
      *
-     * @throws DataDirectoryException if the server id cannot be read
+     * @throws DataDirectoryException if the server id cannot be read, or was written too late to find a TLS-only port
      * @throws TransportException if a host name cannot be resolved
      */
     static ServerIdentity of(Config config) {
@@ -50,10 +50,17 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
         boolean everywhere = clients.host().equals(Config.ALL_ADDRESSES);
         InetSocketAddress address =
                 address(everywhere ? Optional.empty() : Optional.of(clients.host()), clients.port());
-        boolean secureAlone = secure.isPresent()
-                && clients.port() == 0
-                && config.entry("clientPort").isEmpty();
-        return new ServerIdentity(serverId, unless(secureAlone, address), secure);
+        boolean noPlaintextPort =
+                clients.port() == 0 && config.entry("clientPort").isEmpty();
+        Ensemble.Member own = config.ensemble().members().get(serverId);
+        if (noPlaintextPort
+                && secure.isEmpty()
+                && own != null
+                && !own.secureClients().isEmpty()) {
+            throw new DataDirectoryException("cannot open the TLS port of server." + serverId + ", because "
+                    + config.myidFile() + " was written after the configuration was built. Write it first.");
+        }
+        return new ServerIdentity(serverId, unless(noPlaintextPort && secure.isPresent(), address), secure);
     }
 
     /** Returns the plaintext address, or empty if the configuration has only a TLS port. */
