@@ -76,7 +76,7 @@ final class ElectionLinks implements MemberLinks.Votes {
         this.loop = loop;
         this.clock = clock;
         this.member = member;
-        this.comparison = new MemberComparison(peerAddresses);
+        this.comparison = new MemberComparison(LOG::error);
     }
 
     /** Closes the link to a member whose address has changed. */
@@ -320,7 +320,7 @@ final class ElectionLinks implements MemberLinks.Votes {
         link.handled();
         if (links.get(link.serverId()) == link) {
             if (!settings.isShadow()) {
-                comparison.compare(link.serverId(), vote.config());
+                comparison.compare(peerAddresses.status().membership(), link.serverId(), vote.config());
             }
             member.dispatch(node -> node.voteReceived(link.serverId(), vote));
         }

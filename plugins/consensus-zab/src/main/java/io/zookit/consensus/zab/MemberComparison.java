@@ -4,15 +4,13 @@ import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects misconfigured servers by comparing the membership in their votes with this server's. If two memberships have
@@ -21,35 +19,40 @@ import org.slf4j.LoggerFactory;
  * by the event loop.
  */
 final class MemberComparison {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberComparison.class);
+    private final Consumer<String> errorLog;
 
-    private final PeerAddresses peerAddresses;
+    /** The last message about each server. The text of its votes also has comments that change with its state. */
+    private final Map<Long, String> logged = new HashMap<>();
 
-    /** The last configuration text received from each server. */
-    private final Map<Long, byte[]> seen = new HashMap<>();
-
-    MemberComparison(PeerAddresses peerAddresses) {
-        this.peerAddresses = peerAddresses;
+    MemberComparison(Consumer<String> errorLog) {
+        this.errorLog = errorLog;
     }
 
     /** Checks the membership in a vote. Votes from non-members are skipped, since they may have any membership. */
-    void compare(long serverId, byte @Nullable [] config) {
-        Membership ours = peerAddresses.status().membership();
-        if (config == null || ours.member(serverId) == null || Arrays.equals(config, seen.put(serverId, config))) {
+    void compare(Membership ours, long serverId, byte @Nullable [] config) {
+        if (config == null || ours.member(serverId) == null) {
             return;
         }
         try {
             Membership theirs = Membership.parse(config);
             List<String> differences = differences(ours, theirs);
-            if (theirs.version() == ours.version() && !differences.isEmpty()) {
-                LOG.error(
-                        "Membership configuration of server {} differs from this server's: {}. Give all"
-                                + " servers the same server, group and weight lines",
+            if (differences.isEmpty()) {
+                logged.remove(serverId);
+            } else if (theirs.version() == ours.version()) {
+                logOnce(
                         serverId,
-                        String.join("; ", differences));
+                        "Membership configuration of server " + serverId + " differs from this server's: "
+                                + String.join("; ", differences)
+                                + ". Give all servers the same server, group and weight lines");
             }
         } catch (MembershipFormatException e) {
-            LOG.warn("Cannot parse the membership received from server {}: {}", serverId, e.getMessage());
+            logOnce(serverId, "Cannot parse the membership received from server " + serverId + ": " + e.getMessage());
+        }
+    }
+
+    private void logOnce(long serverId, String message) {
+        if (!message.equals(logged.put(serverId, message))) {
+            errorLog.accept(message);
         }
     }
 

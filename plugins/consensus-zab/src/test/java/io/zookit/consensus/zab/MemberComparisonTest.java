@@ -3,6 +3,8 @@ package io.zookit.consensus.zab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.zab.membership.Membership;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +15,24 @@ class MemberComparisonTest {
 
     private static List<String> differences(String text) {
         return MemberComparison.differences(THREE, Membership.parse(text));
+    }
+
+    @Test
+    void aMismatchIsLoggedAgainOnlyAfterItHasChanged() {
+        String two = "server.1=a:1:2\nserver.2=b:1:2\n";
+        assertEquals(1, loggedErrors(two, two + "#firstWrite=0\n", two + "version=100000000", two));
+        assertEquals(2, loggedErrors(two, two + "server.3=x:1:2"));
+        assertEquals(2, loggedErrors(two, two + "server.3=c:1:2:observer", two));
+        assertEquals(1, loggedErrors("server.1=a", "server.1=a"));
+    }
+
+    private static int loggedErrors(String... votes) {
+        List<String> log = new ArrayList<>();
+        MemberComparison comparison = new MemberComparison(log::add);
+        for (String vote : votes) {
+            comparison.compare(THREE, 2, vote.getBytes(StandardCharsets.UTF_8));
+        }
+        return log.size();
     }
 
     @Test
