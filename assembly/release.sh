@@ -52,6 +52,10 @@ cp assembly/target/zookit-*.{tar.gz,zip} assembly/target/zookit_*.deb target/zoo
 cd "$release"
 files=(*)
 sha512sum -- "${files[@]}" > SHA512SUMS
-[ -z "$repository" ] || gpg --armor --detach-sign SHA512SUMS
+if [ -n "$repository" ] && ! gpg ${MAVEN_GPG_PASSPHRASE:+--batch --pinentry-mode loopback --passphrase-fd 3} \
+  --armor --detach-sign SHA512SUMS 3<<< "${MAVEN_GPG_PASSPHRASE:-}"; then
+  echo "The Maven artifacts are deployed, but the checksums are not signed. Run: gpg --armor --detach-sign $PWD/SHA512SUMS" >&2
+  exit 1
+fi
 echo "The release is in $PWD:"
 printf '  %s\n' *
