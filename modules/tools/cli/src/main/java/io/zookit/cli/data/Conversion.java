@@ -193,8 +193,7 @@ final class Conversion {
             }
         }
         // A snapshot must contain only committed data, but the log of a member may end with proposals that the next
-        // leader
-        // discards. Only a standalone server writes in epoch 0.
+        // leader discards. Only a standalone server writes in epoch 0.
         long logged = source.log().lastZxid();
         StoredState state = StoredState.committed(
                 source,
