@@ -71,7 +71,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
         <!-- The smoke tests of the distribution. -->
         <zookit.smokeITs>LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT</zookit.smokeITs>

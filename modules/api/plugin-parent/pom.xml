@@ -15,7 +15,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
         <zookit.version>1.1.0</zookit.version>
     </properties>
 
