@@ -12,6 +12,7 @@ final class TwinClient {
     static final int TIMEOUT_MILLIS = 6_000;
 
     private static final long TIMEOUT_MICROS = 1_000L * TIMEOUT_MILLIS;
+    private static final long READ_TIMEOUT_MICROS = TIMEOUT_MICROS * 2 / 3;
     private static final long TICK_MICROS = 100_000;
     private static final int CLIENT = 81;
 
@@ -47,6 +48,7 @@ final class TwinClient {
     private long lastZxid;
     private int lastXid;
     private long servedMicros;
+    private long longestSilenceMicros;
 
     private boolean lostConnection;
     private boolean lostSession;
@@ -128,10 +130,12 @@ final class TwinClient {
     private void tick() {
         Line current = line;
         long now = world.agenda.nowMicros();
+        if (current != null && current.connected) {
+            longestSilenceMicros = Math.max(longestSilenceMicros, now - current.receivedMicros);
+        }
         if (current == null) {
             dial(members.get(nextMember++ % members.size()));
-        } else if (now - current.receivedMicros
-                > (current.connected ? TIMEOUT_MICROS * 2 / 3 : connectTimeoutMicros())) {
+        } else if (now - current.receivedMicros > (current.connected ? READ_TIMEOUT_MICROS : connectTimeoutMicros())) {
             current.connection.close(true);
             current.closed();
         } else if (current.connected && current.pending == 0 && load.writes > 0) {
@@ -226,6 +230,12 @@ final class TwinClient {
 
     boolean hasLostConnection() {
         return lostConnection;
+    }
+
+    /** Returns whether this client has timed out, and its twin came within a margin of that. */
+    boolean timedOutJustBefore(TwinClient twin, long marginMicros) {
+        return longestSilenceMicros > READ_TIMEOUT_MICROS
+                && twin.longestSilenceMicros > READ_TIMEOUT_MICROS - marginMicros;
     }
 
     boolean hasLostSession() {

@@ -28,6 +28,7 @@ final class TwinScenario {
     private static final long EXPIRY_SLACK_MICROS = TIMEOUT_MICROS / 6;
 
     private static final long SYNC_LIMIT_MICROS = 1_000L * Ensemble.TICK_MILLIS * Ensemble.SYNC_LIMIT_TICKS;
+    private static final long SLOW_FORCE_MICROS_MAX = SYNC_LIMIT_MICROS * 2 / 5;
     private static final long MIXED_FORCE_MICROS = 20_000;
     private static final int MIXED_RESPONSES = 100;
 
@@ -122,7 +123,7 @@ final class TwinScenario {
     }
 
     private void slowDisks(List<SimulatedServer> members) {
-        slowForces(members, chance.between(SYNC_LIMIT_MICROS / 4, SYNC_LIMIT_MICROS * 2 / 5));
+        slowForces(members, chance.between(SYNC_LIMIT_MICROS / 4, SLOW_FORCE_MICROS_MAX));
         for (int i = 0; i < 3; i++) {
             process(chance.of(members)).pause(chance.between(SYNC_LIMIT_MICROS / 2, SYNC_LIMIT_MICROS * 3 / 4));
             runner.runUntil(() -> false, 2 * SYNC_LIMIT_MICROS);
@@ -189,8 +190,13 @@ final class TwinScenario {
         count("gateway expired", relayed.hasLostSession());
         require(direct.hasLostSession() || !relayed.hasLostSession(), relayed, "has lost its session, unlike its twin");
         if (relayed.hasLostConnection() && !direct.hasLostConnection()) {
-            // After a move, the twins are on different members, and meet different faults.
-            require(random && relayed.hasMoved(), relayed, "has lost its connection, unlike its twin");
+            // After a move, the twins are on different members, and meet different faults. With slow disks, their
+            // last responses can be one sync apart, and the twin that was served first times out first.
+            boolean byChance = random
+                    ? relayed.hasMoved()
+                    : outageOf(world.options) == Outage.SLOW_DISKS
+                            && relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX);
+            require(byChance, relayed, "has lost its connection, unlike its twin");
             count("only gateway disconnected", true);
         }
     }
