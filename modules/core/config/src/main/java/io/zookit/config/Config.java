@@ -197,7 +197,7 @@ public final class Config {
             boolean hasPort = entries.containsKey("clientPort");
             boolean linesHavePorts = written.stream().anyMatch(Builder::hasClientField);
             // Without the id, these keys override the plaintext address of the server line instead of conflicting.
-            boolean needsId = hasPort || entries.containsKey("clientPortAddress")
+            boolean needsId = (hasPort || entries.containsKey("clientPortAddress"))
                     ? written.stream().anyMatch(SecureClientAddress::hasThirdField)
                     : linesHavePorts;
             if (needsId && !entries.containsKey(MyidFile.KEY)) {

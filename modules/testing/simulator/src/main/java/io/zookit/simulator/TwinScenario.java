@@ -194,8 +194,8 @@ final class TwinScenario {
             // last responses can be one sync apart, and the twin that was served first times out first.
             boolean byChance = random
                     ? relayed.hasMoved()
-                    : outageOf(world.options) == Outage.SLOW_DISKS
-                            && relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX);
+                    : (outageOf(world.options) == Outage.SLOW_DISKS
+                            && relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX));
             require(byChance, relayed, "has lost its connection, unlike its twin");
             count("only gateway disconnected", true);
         }
