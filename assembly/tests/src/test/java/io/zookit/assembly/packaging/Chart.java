@@ -50,7 +50,7 @@ final class Chart {
     }
 
     /** Returns Helm from the PATH, or skips the test. */
-    private static Path helm() {
+    static Path helm() {
         return Running.program("helm").orElseThrow(() -> new TestAbortedException("helm is not installed"));
     }
 

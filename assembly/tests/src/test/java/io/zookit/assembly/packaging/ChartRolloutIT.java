@@ -106,6 +106,8 @@ class ChartRolloutIT {
     }
 
     private void assertRefused(String values, String message) {
+        // Without Helm, skip the test here, because assertThrows would report that as a failure.
+        Chart.helm();
         IOException refusal = assertThrows(IOException.class, () -> upgrade(values));
         assertTrue(refusal.getMessage().contains(message), refusal.getMessage());
     }
