@@ -27,7 +27,8 @@ print_times() {
   printf '\nSlowest test classes, of which several run at a time:\n'
   find . -path '*/target/*-reports/TEST-*.xml' -exec sed -sn '/^<testsuite /s/.* name="\([^"]*\)" time="\([0-9]*\).*/\2 \1/p' {} + |
     sort -rn | sed -n 1,20p |
-    while read -r seconds class; do
+    # A signal can call this function while the caller has changed IFS.
+    while IFS=' ' read -r seconds class; do
       print_time "$seconds" "$class"
     done
 }
