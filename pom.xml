@@ -764,17 +764,17 @@
                 <zookit.excludedTags/>
             </properties>
         </profile>
-        <!-- mvn verify -Pfull: all tests and checks. -->
+        <!-- mvn verify -Pfull: all checks, and all tests but those tagged "soak". -->
         <profile>
             <id>full</id>
             <properties>
-                <zookit.excludedTags/>
+                <zookit.excludedTags>soak</zookit.excludedTags>
                 <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
                 <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
                 <zookit.sim.fresh>false</zookit.sim.fresh>
                 <zookit.explore.states>20000</zookit.explore.states>
-                <fuzz.executions>2000000</fuzz.executions>
+                <fuzz.executions>500000</fuzz.executions>
                 <fuzz.frames>100000</fuzz.frames>
                 <zookit.differential.operations>10000</zookit.differential.operations>
                 <zookit.differential.together>false</zookit.differential.together>

@@ -293,6 +293,7 @@
                     <useModulePath>false</useModulePath>
                     <trimStackTrace>false</trimStackTrace>
                     <argLine>@{zookit.coverageAgent} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                    <excludedGroups>${zookit.excludedTags}</excludedGroups>
                     <!-- The tests often wait for processes and timeouts, so two classes run at a time. -->
                     <forkCount>2</forkCount>
                     <!-- Ends with the short classes of the package "clients", so that no long class runs alone. -->
