@@ -198,7 +198,7 @@ public final class Config {
             boolean linesHavePorts = written.stream().anyMatch(Builder::hasClientField);
             // Without the id, these keys override the plaintext address of the server line instead of conflicting.
             boolean needsId = (hasPort || entries.containsKey("clientPortAddress"))
-                    ? written.stream().anyMatch(SecureClientAddress::hasThirdField)
+                    ? written.stream().anyMatch(this::hasTlsAddress)
                     : linesHavePorts;
             if (needsId && !entries.containsKey(MyidFile.KEY)) {
                 MyidFile.read(written).ifPresent(written::add);
@@ -207,6 +207,16 @@ public final class Config {
                 written.add(new ConfigEntry("clientPort", "0", new Origin.Default()));
             }
             return new Config(written, systemProperties, List.of(), true);
+        }
+
+        /** Returns whether a server line has a third field, or names the only port of a TLS-only member in its second. */
+        private boolean hasTlsAddress(ConfigEntry entry) {
+            ConfigEntry port = entries.get("secureClientPort");
+            return SecureClientAddress.hasThirdField(entry)
+                    || (port != null
+                            && !entries.containsKey("clientPort")
+                            && hasClientField(entry)
+                            && entry.value().replaceFirst(".*[;:]", "").strip().equals(port.value()));
         }
 
         private static boolean hasClientField(ConfigEntry entry) {

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Where clients connect, when the keys and the server's own line both say it. */
 class ClientListenerTest {
+    private static final Map<String, String> TLS_AND_HOST =
+            Map.of("secureClientPort", "2281", "clientPortAddress", "127.0.0.1");
+
     private static final String THREE =
             "initLimit=10\nsyncLimit=5\nserver.2=b:2888:3888;2181\nserver.3=c:2888:3888;2181\n";
 
@@ -204,6 +207,9 @@ class ClientListenerTest {
             assertEquals(
                     new Ensemble.ClientAddress("127.0.0.1", 2181),
                     embedded(field, Map.of("clientPortAddress", "127.0.0.1")).clientAddress(1));
+            assertEquals(
+                    new Ensemble.ClientAddress("127.0.0.1", 2181),
+                    embedded(field, TLS_AND_HOST).clientAddress(1));
         }
     }
 
@@ -211,6 +217,8 @@ class ClientListenerTest {
     void anEmbeddedMemberWithATlsLineHasNoPlaintextPort() throws IOException {
         for (Config config : List.of(
                 embedded(";;127.0.0.1:2281", Map.of()),
+                embedded(";127.0.0.1:2281", TLS_AND_HOST),
+                embedded(";2281", TLS_AND_HOST),
                 embedded(";127.0.0.1:2281", Map.of("secureClientPort", "2281")))) {
             assertEquals(OptionalInt.empty(), config.clientPort());
             assertEquals(OptionalInt.of(2281), config.secureClientPort());
