@@ -739,7 +739,7 @@
             </activation>
             <properties>
                 <zookit.excludedTags>slow</zookit.excludedTags>
-                <!-- Any other integration test runs only in the full tier. -->
+                <!-- Any other integration test needs the full or the soak tier. -->
                 <zookit.includedITs>${zookit.smokeITs}</zookit.includedITs>
                 <!-- The JIT options of modules whose tests compute for long. Only long runs repay the optimizing compiler. -->
                 <zookit.jit>-XX:TieredStopAtLevel=1</zookit.jit>
