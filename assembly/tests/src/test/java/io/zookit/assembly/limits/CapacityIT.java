@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,15 +22,10 @@ class CapacityIT {
     @TempDir
     Path directory;
 
-    @Test
-    void carriesManyZnodesThroughASnapshotAndALeaderChange() throws InterruptedException {
-        assertOutcome("znodes=140000", 0, "znodes at 140000: passed");
-    }
-
     @ParameterizedTest
-    @Tag("soak")
     @ValueSource(
             strings = {
+                "znodes=140000",
                 "values=250",
                 "ephemerals-one=60000",
                 "ephemerals-many=60000",

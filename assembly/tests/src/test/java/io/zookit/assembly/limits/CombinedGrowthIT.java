@@ -29,7 +29,6 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import javax.management.remote.JMXConnector;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +70,6 @@ class CombinedGrowthIT {
     }
 
     @Test
-    @Tag("soak")
     void theLiveHeapStaysWithinAMarginOfTheAccount() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             start(ensemble);

@@ -37,7 +37,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,19 +71,8 @@ class HeapEstimatesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Serial", "G1"})
+    @ValueSource(strings = {"Serial", "Parallel", "G1", "Z", "Shenandoah"})
     void eachEstimateIsCloseToTheLiveHeapAndAFullServerStaysUp(String collector) throws Exception {
-        compareAndFill(collector);
-    }
-
-    @ParameterizedTest
-    @Tag("soak")
-    @ValueSource(strings = {"Parallel", "Z", "Shenandoah"})
-    void theEstimatesAlsoHoldForTheOtherCollectors(String collector) throws Exception {
-        compareAndFill(collector);
-    }
-
-    private void compareAndFill(String collector) throws Exception {
         try (Server started = Server.start(
                         Distribution.built(),
                         directory,

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,7 +143,6 @@ class AssembleIT {
     }
 
     @Test
-    @Tag("soak")
     void anOptionalPluginAndARuntimeWithoutObjcopyWorkAfterAMove() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         Distribution.copy(

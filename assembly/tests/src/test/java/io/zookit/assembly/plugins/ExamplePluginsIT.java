@@ -42,14 +42,12 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds auth-jwt, storage-encrypted and a distribution with them from the release archives alone, and operates it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("soak")
 class ExamplePluginsIT {
     private static final String SECRET = "confidential";
     private static final String PATH = "/" + SECRET;

@@ -21,14 +21,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the storage guide's SQLite plugin from the release archives alone, and runs three members with it and a policy file. */
 @Timeout(900)
-@Tag("soak")
 class ThirdPartyPluginsIT {
     private static final int LINES_MAX = 300;
     private static final String ALICE = "alice:secret";

@@ -18,14 +18,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients keep their sessions on the way from plain to TLS, and while certificates and their authority are renewed. */
 @Timeout(900)
-@Tag("soak")
 class SecureSessionsIT {
     @TempDir
     Path directory = Path.of("");

@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +73,6 @@ class OnlineCommandsIT {
     }
 
     @Test
-    @Tag("soak")
     void anEnsembleIsReachedDirectlyOverTlsAndThroughAGateway() throws Exception {
         Keys keys = new Keys(directory.resolve("keys"));
         String operator = keys.secret("operator", keys.issue("operator")).toString();
