@@ -30,7 +30,7 @@ class CapacityIT {
                 "ephemerals-one=60000",
                 "ephemerals-many=60000",
                 "watches-one=120000",
-                "watches-many=100000",
+                "watches-many=120000",
                 "connections=1000",
                 "reconnects=500",
                 "request=8000",

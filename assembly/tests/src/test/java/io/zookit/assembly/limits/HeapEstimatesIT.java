@@ -201,7 +201,7 @@ class HeapEstimatesIT {
 
     private void require(String kind, double ratio) {
         comparisons.add(
-                () -> assertTrue(ratio > 0.65 && ratio < 1.3, kind + " take " + ratio + " times their estimate"));
+                () -> assertTrue(ratio > 0.65 && ratio < 1.2, kind + " take " + ratio + " times their estimate"));
     }
 
     private static long liveBytes(MBeanServerConnection beans) throws Exception {
