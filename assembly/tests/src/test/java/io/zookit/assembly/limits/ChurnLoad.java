@@ -38,6 +38,8 @@ final class ChurnLoad {
     private final List<Future<?>> clients = new ArrayList<>();
     private final LongAdder requests = new LongAdder();
     private final LongAdder sessions = new LongAdder();
+    private final LongAdder interruptedSessions = new LongAdder();
+    private final LongAdder expiredSessions = new LongAdder();
     private volatile boolean running;
 
     ChurnLoad(ProductionEnsemble ensemble) throws Exception {
@@ -56,6 +58,16 @@ final class ChurnLoad {
 
     long sessions() {
         return sessions.sum();
+    }
+
+    /** Returns the number of sessions in which a request failed with a connection loss or an expiry. */
+    long interruptedSessions() {
+        return interruptedSessions.sum();
+    }
+
+    /** Returns the number of sessions that expired although their clients had not abandoned them. */
+    long expiredSessions() {
+        return expiredSessions.sum();
     }
 
     void start(Random seeds) {
@@ -109,18 +121,37 @@ final class ChurnLoad {
     private void runSession(String value, Random random) throws Exception {
         try (Client client = ensemble.connect(ensemble.servers(), Client.SESSION_TIMEOUT_MILLIS)) {
             sessions.increment();
-            ZooKeeper zk = client.zk();
-            zk.create(newPath(), new byte[0], newAcl(), CreateMode.EPHEMERAL);
-            zk.addWatch(newPath(), event -> {}, AddWatchMode.PERSISTENT_RECURSIVE);
-            for (int steps = random.nextInt(STEPS_MAX); steps > 0 && running; steps--) {
-                requests.add(step(zk, value, random));
+            try {
+                work(client.zk(), value, random);
+            } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException interruption) {
+                interruptedSessions.increment();
+                // Closing the client now would hide an expiry, which it learns of when it reconnects.
+                Waiting.until(() -> hasResumedOrExpired(client.zk()), () -> "the session has resumed or expired");
             }
-            if (random.nextInt(10) == 0) {
-                // Closes the connection without ending the session.
-                zk.getTestable().injectSessionExpiration();
-            }
-        } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException election) {
-            // The next session continues. Any other error fails the test.
+        }
+    }
+
+    private boolean hasResumedOrExpired(ZooKeeper zk) throws Exception {
+        try {
+            zk.sync("/");
+            return true;
+        } catch (KeeperException.SessionExpiredException expiry) {
+            expiredSessions.increment();
+            return true;
+        } catch (KeeperException.ConnectionLossException disconnected) {
+            return false;
+        }
+    }
+
+    private void work(ZooKeeper zk, String value, Random random) throws Exception {
+        zk.create(newPath(), new byte[0], newAcl(), CreateMode.EPHEMERAL);
+        zk.addWatch(newPath(), event -> {}, AddWatchMode.PERSISTENT_RECURSIVE);
+        for (int steps = random.nextInt(STEPS_MAX); steps > 0 && running; steps--) {
+            requests.add(step(zk, value, random));
+        }
+        if (random.nextInt(10) == 0) {
+            // Closes the connection without ending the session.
+            zk.getTestable().injectSessionExpiration();
         }
     }
 

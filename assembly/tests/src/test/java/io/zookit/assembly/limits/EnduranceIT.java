@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -23,9 +24,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a {@link ChurnLoad} with elections on the production configuration, and checks that the members' resources level off. No member
- * restarts, because that would hide a leak. The samples are written to {@code target/endurance.tsv}.
+ * Runs a {@link ChurnLoad} with elections on the production configuration, and checks that the members' resources level off and
+ * that only abandoned sessions expire. No member restarts, because that would hide a leak. The samples are written to
+ * {@code target/endurance.tsv}.
  */
+@Tag("soak")
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "zookit.endurance.minutes", matches = "[1-9][0-9]*")
 class EnduranceIT {
@@ -39,7 +42,7 @@ class EnduranceIT {
     Path directory = Path.of("");
 
     private final Map<Integer, List<Map<Resource, Long>>> samples = new TreeMap<>();
-    private final StringBuilder table = new StringBuilder("round\tsessions\trequests\tserver");
+    private final StringBuilder table = new StringBuilder("round\tsessions\tinterrupted\texpired\trequests\tserver");
 
     @Test
     void resourcesLevelOff() throws Exception {
@@ -76,7 +79,16 @@ class EnduranceIT {
                 }
                 load.awaitRequests(REQUESTS_PER_PHASE);
                 load.pause();
-                sample(ensemble, round + "\t" + load.sessions() + "\t" + load.requests());
+                sample(
+                        ensemble,
+                        "%d\t%d\t%d\t%d\t%d"
+                                .formatted(
+                                        round,
+                                        load.sessions(),
+                                        load.interruptedSessions(),
+                                        load.expiredSessions(),
+                                        load.requests()));
+                assertEquals(0, load.expiredSessions(), () -> "Sessions expired while in use:\n" + table);
             }
         } finally {
             load.close();
