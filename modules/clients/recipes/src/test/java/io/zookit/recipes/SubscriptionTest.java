@@ -11,10 +11,13 @@ import io.zookit.client.WatchType;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -144,5 +147,49 @@ class SubscriptionTest {
                     UnsupportedOperationException.class, () -> group.members().clear(), "others read it too");
         }
         assertEquals(0, ends.size());
+    }
+
+    @Test
+    void aGroupReportsAMemberThatJoinedWhileItWasDisconnected() throws Exception {
+        BlockingQueue<Map<String, String>> seen = new LinkedBlockingQueue<>();
+        Group.Member first = Group.join(client, "/group", "first", "one").orElseThrow();
+        try (FaultyLink link = new FaultyLink(server.port());
+                Group group = Group.follow(link.client(), "/group", seen::add, ends::add)) {
+            assertEquals(Map.of("first", "one"), seen.take());
+            link.loseTheAnswerTo(OpCode.SYNC);
+            var unused = link.client().sync("/");
+            link.awaitLoss();
+            Group.join(client, "/group", "second", "two").orElseThrow();
+            link.heal();
+            assertEquals(Map.of("first", "one", "second", "two"), seen.take());
+            first.close();
+            assertEquals(Map.of("second", "two"), seen.take());
+            assertEquals(Map.of("second", "two"), group.members());
+        }
+        assertEquals(0, ends.size());
+    }
+
+    @Test
+    void aBalancerUsesEachMemberInTurn() throws Exception {
+        Group.join(client, "/group", "first", "one").orElseThrow();
+        Group.join(client, "/group", "second", "two").orElseThrow();
+        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), ends::add)) {
+            assertEquals(
+                    Set.of("one", "two"),
+                    Set.of(balancer.next().orElseThrow(), balancer.next().orElseThrow()));
+        }
+    }
+
+    @Test
+    void theCurrentConfigurationIsTheLastOneDelivered() throws Exception {
+        client.blocking().create("/value", new byte[] {1}, CreateMode.PERSISTENT);
+        BlockingQueue<Integer> versions = new LinkedBlockingQueue<>();
+        try (Configuration configuration = Configuration.follow(
+                client, "/value", data -> versions.add(data.stat().version()), ends::add)) {
+            assertEquals(0, versions.take());
+            Configuration.publish(client, "/value", old -> new byte[] {2});
+            assertEquals(1, versions.take());
+            assertEquals(2, configuration.current().bytes()[0]);
+        }
     }
 }

@@ -16,6 +16,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -255,8 +257,48 @@ class WaitingTest {
     void workOfASessionThatHasEndedIsNotDone() throws Exception {
         new WorkQueue(other, "/queue").put(new byte[] {1});
         WorkQueue.Item item = new WorkQueue(client, "/queue").take();
+        assertEquals(Optional.empty(), new WorkQueue(other, "/queue").take(Duration.ofMillis(1)));
         client.close();
         assertFalse(item.done());
-        assertTrue(new WorkQueue(other, "/queue").take(LONG).isPresent());
+        WorkQueue.Item again = new WorkQueue(other, "/queue").take(LONG).orElseThrow();
+        assertArrayEquals(new byte[] {1}, again.data());
+        assertTrue(item.token() < again.token());
+    }
+
+    @Test
+    void readersShareALockAndExcludeAWriter() throws Exception {
+        try (Lock first = Lock.shared(client, "/lock");
+                Lock second = Lock.shared(other, "/lock", LONG).orElseThrow()) {
+            assertTrue(first.token() < second.token());
+            assertEquals(Optional.empty(), Lock.exclusive(client, "/lock", Duration.ofMillis(1)));
+        }
+        try (Lock writer = Lock.exclusive(client, "/lock")) {
+            assertTrue(writer.isCertain());
+            assertEquals(Optional.empty(), Lock.shared(other, "/lock", Duration.ofMillis(1)));
+        }
+    }
+
+    @Test
+    void aBarrierWaitsForTheLastParticipantToEnterAndToLeave() throws Exception {
+        try (Client third = Client.connect(ClientOptions.of(server.connectString()))) {
+            AtomicInteger entering = new AtomicInteger();
+            AtomicInteger leaving = new AtomicInteger();
+            List<FutureTask<Integer>> participants = new ArrayList<>();
+            for (Client participant : List.of(client, other, third)) {
+                FutureTask<Integer> task = begin(() -> {
+                    entering.incrementAndGet();
+                    Barrier barrier = Barrier.enter(participant, "/barrier", 3);
+                    assertEquals(3, entering.get());
+                    leaving.incrementAndGet();
+                    barrier.leave();
+                    return leaving.get();
+                });
+                participants.add(task);
+                awaitWatch(participant, "/barrier", task);
+            }
+            for (FutureTask<Integer> task : participants) {
+                assertEquals(3, task.get(LONG.toSeconds(), TimeUnit.SECONDS));
+            }
+        }
     }
 }
