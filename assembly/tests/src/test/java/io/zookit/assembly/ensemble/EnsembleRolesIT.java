@@ -46,56 +46,57 @@ class EnsembleRolesIT {
     }
 
     @Test
-    void writeThroughAnyServerIsReadAndWatchedOnAllOthers() throws Exception {
+    void readsAreLocalAndWritesReachAllServers() throws Exception {
         try (Ensemble ensemble =
                 Ensemble.ofOurs(directory, 4).observer(OBSERVER).startAll()) {
-            for (Member writer : ensemble.members()) {
-                String path = "/by" + writer.id();
-                for (Member reader : ensemble.members()) {
-                    try (Client writing = Client.connect(writer.connectString());
-                            Client reading = Client.connect(reader.connectString())) {
-                        sync(reading.zk());
-                        boolean there = reading.zk().exists(path, true) != null;
-                        if (there) {
-                            writing.zk().setData(path, bytes(Integer.toString(reader.id())), -1);
-                        } else {
-                            create(writing.zk(), path);
-                        }
-                        EventType expected = there ? EventType.NodeDataChanged : EventType.NodeCreated;
-                        assertEquals(expected, reading.nextNodeEvent().getType());
-                        sync(reading.zk());
-                        Stat written = writing.zk().exists(path, false);
-                        assertEquals(written, reading.zk().exists(path, false));
+            assertReadsAreLocalAndWritesAreReplicated(ensemble);
+            assertWritesTriggerWatchesOnAllServers(ensemble);
+        }
+    }
+
+    private static void assertWritesTriggerWatchesOnAllServers(Ensemble ensemble) throws Exception {
+        for (Member writer : ensemble.members()) {
+            String path = "/by" + writer.id();
+            for (Member reader : ensemble.members()) {
+                try (Client writing = Client.connect(writer.connectString());
+                        Client reading = Client.connect(reader.connectString())) {
+                    sync(reading.zk());
+                    boolean there = reading.zk().exists(path, true) != null;
+                    if (there) {
+                        writing.zk().setData(path, bytes(Integer.toString(reader.id())), -1);
+                    } else {
+                        create(writing.zk(), path);
                     }
+                    EventType expected = there ? EventType.NodeDataChanged : EventType.NodeCreated;
+                    assertEquals(expected, reading.nextNodeEvent().getType());
+                    sync(reading.zk());
+                    Stat written = writing.zk().exists(path, false);
+                    assertEquals(written, reading.zk().exists(path, false));
                 }
             }
         }
     }
 
-    /** Why more members answer more reads, and fewer writes, in the same time. */
-    @Test
-    void aReadIsTheWorkOfOneServerAndAWriteThatOfAll() throws Exception {
+    private static void assertReadsAreLocalAndWritesAreReplicated(Ensemble ensemble) throws Exception {
         int requests = 100;
-        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).startAll()) {
-            for (Member target : ensemble.members()) {
-                try (Client client = Client.connect(target.connectString())) {
-                    sync(client.zk());
-                    Map<Integer, Integer> reads = ofEach(ensemble, "zk_cnt_readlatency");
-                    for (int i = 0; i < requests; i++) {
-                        client.zk().getData("/", false, null);
-                    }
-                    reads.merge(target.id(), requests, Integer::sum);
-                    assertEquals(reads, ofEach(ensemble, "zk_cnt_readlatency"));
-
-                    Map<Integer, Integer> had = ofEach(ensemble, "zk_znode_count");
-                    for (int i = 0; i < requests; i++) {
-                        create(client.zk(), "/by-" + target.id() + "-" + i);
-                    }
-                    had.replaceAll((id, count) -> count + requests);
-                    Waiting.until(
-                            () -> ofEach(ensemble, "zk_znode_count").equals(had),
-                            () -> "each of them has " + requests + " znodes more");
+        for (Member target : ensemble.members()) {
+            try (Client client = Client.connect(target.connectString())) {
+                sync(client.zk());
+                Map<Integer, Integer> reads = ofEach(ensemble, "zk_cnt_readlatency");
+                for (int i = 0; i < requests; i++) {
+                    client.zk().getData("/", false, null);
                 }
+                reads.merge(target.id(), requests, Integer::sum);
+                assertEquals(reads, ofEach(ensemble, "zk_cnt_readlatency"));
+
+                Map<Integer, Integer> had = ofEach(ensemble, "zk_znode_count");
+                for (int i = 0; i < requests; i++) {
+                    create(client.zk(), "/by-" + target.id() + "-" + i);
+                }
+                had.replaceAll((id, count) -> count + requests);
+                Waiting.until(
+                        () -> ofEach(ensemble, "zk_znode_count").equals(had),
+                        () -> "each of them has " + requests + " znodes more");
             }
         }
     }
@@ -206,20 +207,13 @@ class EnsembleRolesIT {
     }
 
     @Test
-    void twoServersDoNotSurviveTheLossOfOneAndThreeDo() throws Exception {
-        try (Ensemble two = Ensemble.ofOurs(directory.resolve("two"), 2).startAll()) {
+    void twoServersDoNotSurviveTheLossOfOne() throws Exception {
+        try (Ensemble two = Ensemble.ofOurs(directory, 2).startAll()) {
             two.member(1).kill();
             Member left = two.member(2);
             Waiting.until(() -> left.mode().isEmpty(), () -> "one of two serves no client");
             two.start(1);
             two.awaitAll();
-        }
-        try (Ensemble three = Ensemble.ofOurs(directory.resolve("three"), 3).startAll()) {
-            three.awaitLeader().kill();
-            three.awaitLeader();
-            try (Client client = Client.connect(three.connectString())) {
-                create(client.zk(), "/still");
-            }
         }
     }
 

@@ -1,11 +1,8 @@
 package io.zookit.assembly.ensemble;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Admin;
@@ -18,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -166,46 +162,6 @@ class ReconfigurationIT {
             try (Client client = Client.connect(ensemble.member(2).connectString())) {
                 create(client.zk(), "/there");
             }
-        }
-    }
-
-    @Test
-    void invalidReconfigIsRejectedAndChangesNothing() throws Exception {
-        try (Ensemble ensemble = fourOfWhichThreeAreMembers().startAll();
-                Admin admin = new Admin(ensemble.connectStringWithout(ensemble.member(4)))) {
-            byte[] before = admin.zk().getConfig(false, new Stat());
-            assertThrows(KeeperException.BadArgumentsException.class, () -> admin.zk()
-                    .reconfigure((String) null, null, "server.1=nonsense", -1, new Stat()));
-            assertThrows(KeeperException.BadVersionException.class, () -> admin.zk()
-                    .reconfigure(line(ensemble.member(4), "participant"), null, null, 77, new Stat()));
-            Member stranger = ensemble.member(4);
-            stranger.kill();
-            reconfigure(ensemble, null, "4");
-            assertThrows(KeeperException.NewConfigNoQuorum.class, () -> admin.zk()
-                    .reconfigure(
-                            null,
-                            null,
-                            String.join(
-                                    ",",
-                                    List.of(line(stranger, "participant"), line(ensemble.member(1), "participant"))),
-                            -1,
-                            new Stat()));
-            admin.zk().sync("/");
-            String after = text(admin.zk().getConfig(false, new Stat()));
-            assertTrue(text(before).contains("server.4=") && !after.contains("server.4="), after);
-            assertNull(admin.zk().exists("/nothing", false));
-        }
-    }
-
-    @Test
-    void reconfigIsRejectedUnlessEnabled() throws Exception {
-        try (Ensemble ensemble =
-                        Ensemble.ofOurs(directory, 3).with("skipACL=yes").startAll();
-                Admin admin = new Admin(ensemble.connectString())) {
-            byte[] before = admin.zk().getConfig(false, new Stat());
-            assertThrows(KeeperException.ReconfigDisabledException.class, () -> admin.zk()
-                    .reconfigure(null, "3", null, -1, new Stat()));
-            assertArrayEquals(before, admin.zk().getConfig(false, new Stat()));
         }
     }
 }

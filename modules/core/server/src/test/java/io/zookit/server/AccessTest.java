@@ -102,26 +102,33 @@ class AccessTest {
     }
 
     @Test
-    void eachPermissionAllowsItsOperationsAndNoOther() {
-        int[] all = {Permissions.READ, Permissions.WRITE, Permissions.CREATE, Permissions.DELETE, Permissions.ADMIN};
-        for (int given : all) {
+    void eachCombinationOfPermissionsAllowsExactlyItsOperations() {
+        for (int given = 0; given <= Permissions.ALL; given++) {
             String path = "/p" + given;
-            create(alice, path, new Acl(Permissions.ALL, ALICE), new Acl(given, Id.ANYONE));
-            create(alice, path + "/child", new Acl(Permissions.ALL, Id.ANYONE));
-            assertAllowed(given == Permissions.READ, stranger.getData(path, false), "getData", given);
-            assertAllowed(given == Permissions.WRITE, stranger.setData(path, "x", -1), "setData", given);
-            assertAllowed(given == Permissions.CREATE, stranger.create(path + "/new", "", 0), "create", given);
-            assertAllowed(given == Permissions.DELETE, delete(stranger, path + "/child"), "delete", given);
-            assertAllowed(
-                    given == Permissions.ADMIN,
-                    setAcl(stranger, path, new Acl(Permissions.ALL, ALICE), new Acl(given, Id.ANYONE)),
-                    "setAcl",
-                    given);
+            Acl owner = new Acl(Permissions.ALL, ALICE);
+            create(alice, path, owner, new Acl(given, Id.ANYONE));
+            // Only the ACL of the parent decides whether a child may be deleted.
+            create(alice, path + "/child", owner);
+            create(alice, path + "/open", new Acl(Permissions.ALL, Id.ANYONE));
+            Frame children = stranger.call(OpCode.GET_CHILDREN, writer -> {
+                writer.writeString(path);
+                writer.writeBoolean(false);
+            });
+            Frame acl = stranger.call(OpCode.GET_ACL, writer -> writer.writeString(path));
+            assertRequires(Permissions.READ, children, "getChildren", given);
+            assertRequires(Permissions.READ | Permissions.ADMIN, acl, "getAcl", given);
+            assertRequires(Permissions.READ, stranger.getData(path, false), "getData", given);
+            assertRequires(Permissions.READ, stranger.exists(path, false), "exists", given);
+            assertRequires(Permissions.WRITE, stranger.setData(path, "x", -1), "setData", given);
+            assertRequires(Permissions.CREATE, stranger.create(path + "/new", "", 0), "create", given);
+            assertRequires(Permissions.DELETE, delete(stranger, path + "/child"), "delete", given);
+            assertRequires(Permissions.DELETE, delete(stranger, path + "/open"), "delete of an open child", given);
+            assertRequires(Permissions.ADMIN, setAcl(stranger, path, owner), "setAcl", given);
         }
     }
 
-    private static void assertAllowed(boolean expected, Frame reply, String operation, int given) {
-        assertEquals(expected ? 0 : NO_AUTH, reply.error(), operation + " with permission " + given);
+    private static void assertRequires(int anyOf, Frame reply, String operation, int given) {
+        assertEquals((given & anyOf) != 0 ? 0 : NO_AUTH, reply.error(), operation + " with permissions " + given);
     }
 
     @Test

@@ -171,6 +171,10 @@ class ReconfigurationTest {
         assertError(
                 ErrorCode.NEW_CONFIG_NO_QUORUM,
                 reconfigure(root, null, null, "server.7=127.0.0.1:1:2,server.8=127.0.0.1:3:4", -1));
+        assertError(
+                ErrorCode.NEW_CONFIG_NO_QUORUM,
+                reconfigure(root, null, null, lines.get(0) + ",server.8=127.0.0.1:3:4", -1));
+        assertError(ErrorCode.BAD_ARGUMENTS, reconfigure(root, null, null, "server.1=nonsense", -1));
         // What was refused is as good as never asked for.
         long version = Long.parseLong(before.substring(before.lastIndexOf('=') + 1), 16);
         assertEquals(0, reconfigure(root, null, "3", null, version).error());
