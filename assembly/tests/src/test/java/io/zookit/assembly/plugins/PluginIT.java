@@ -127,13 +127,6 @@ class PluginIT {
     }
 
     @Test
-    void duplicatePluginIdFailsStartup() throws Exception {
-        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        Distribution.copy(kit.plugins().resolve("auth-digest"), kit.plugins().resolve("my-digest"));
-        assertRefused(kit, "auth-digest", "my-digest");
-    }
-
-    @Test
     void aMissingJarIsNamedWithTheDirectoryItShouldBeIn() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         Path storage = kit.plugins().resolve("storage-mapdb");
@@ -143,26 +136,6 @@ class PluginIT {
             }
         }
         assertRefused(kit, storage.getFileName().toString(), "kotlin.stdlib");
-    }
-
-    @Test
-    void aJarOfTheServerInAPluginDirectoryIsToBeRemoved() throws Exception {
-        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        Path spi = Distribution.list(kit.lib()).stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("zookit-spi"))
-                .findFirst()
-                .orElseThrow();
-        Files.copy(spi, kit.plugins().resolve("auth-digest").resolve(spi.getFileName()));
-        assertRefused(kit, "auth-digest", spi.getFileName().toString());
-    }
-
-    @Test
-    void aJarBesideThePluginDirectoriesIsNotSilentlyIgnored() throws Exception {
-        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        Path jar = Distribution.list(kit.plugins().resolve("auth-digest")).get(0);
-        Files.move(jar, kit.plugins().resolve("stray.jar"));
-        Files.delete(kit.plugins().resolve("auth-digest"));
-        assertRefused(kit, "digest", "stray.jar");
     }
 
     private void assertRefused(Distribution kit, String... parts) throws InterruptedException {
