@@ -107,9 +107,8 @@ class OwnDistributionIT {
     }
 
     @Test
-    void tenLinesAndAListMakeADistributionThatNeedsNoJava() throws Exception {
+    void aPomAndAListMakeADistributionThatNeedsNoJava() throws Exception {
         Path project = project("my-zookit", PAGE.shown("plugins.list"));
-        assertTrue(PAGE.shown("pom.xml").size() <= 10, "the page promises ten lines");
         maven.run(0, project, "package", "-Dzookit.runtime");
 
         Path unpacked = Files.createDirectories(directory.resolve("unpacked"));
@@ -125,17 +124,17 @@ class OwnDistributionIT {
                 names(Distribution.built().plugins().resolve("transport-netty")),
                 names(made.plugins().resolve("transport-netty")));
         assertEquals(List.of("storage-journal-1.0.0.jar"), names(made.plugins().resolve("storage-journal")));
-        assertTrue(size(made.directory().resolve("runtime")) <= 60 << 20, "a trimmed runtime has at most 60 MB");
+        String release = Files.readString(made.directory().resolve("runtime/release"));
+        assertFalse(release.contains("jdk.compiler"), () -> "the runtime is not trimmed: " + release);
         assertFalse(Files.exists(made.directory().resolve("classes.jsa")), "a class archive is valid for one path");
         assertServes(made);
     }
 
+    /** Maven refuses the first list, and {@code zkAssemble.sh} the second. {@link AssembleIT} has the other errors of the script. */
     @Test
     void aWrongListFailsWithTheReasonAndMakesNothing() throws Exception {
         List<String> right = PAGE.shown("plugins.list");
         assertRefused("unknown", right, "storage-journal", "storage-jurnal", "com.example:storage-jurnal:1.0.0");
-        assertRefused("unknown-of-ours", right, "auth-world", "auth-wolrd", "there is no plugin auth-wolrd");
-        assertRefused("twice", right, "auth-world", "transport-netty", "transport-netty is listed twice");
         assertRefused("kind-missing", right, "session-buckets", "", "plugin.session=buckets (default): no such plugin");
     }
 
@@ -214,13 +213,5 @@ class OwnDistributionIT {
         return Distribution.list(directory).stream()
                 .map(file -> file.getFileName().toString())
                 .toList();
-    }
-
-    private static long size(Path directory) throws IOException {
-        try (var files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .mapToLong(file -> file.toFile().length())
-                    .sum();
-        }
     }
 }
