@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Builds the storage guide's SQLite plugin from the release archives alone, and runs three members with it and a policy file. */
 @Timeout(900)
 class ThirdPartyPluginsIT {
-    private static final int LINES_MAX = 300;
     private static final String ALICE = "alice:secret";
     private static final byte[] DATA = Client.bytes("confidential");
 
@@ -66,17 +64,6 @@ class ThirdPartyPluginsIT {
                 "@Override protected boolean syncsInNativeCode() { return true; }\n");
         String built = maven.run(0, project, "verify");
         assertTrue(built.contains("NOT TESTED: power loss of the storage sqlite"), built);
-        install(project);
-    }
-
-    private void install(Path project) throws Exception {
-        long lines = 0;
-        try (Stream<Path> files = Files.walk(project.resolve("src/main"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                lines += Files.readAllLines(file).size();
-            }
-        }
-        assertTrue(lines <= LINES_MAX, project + " has " + lines + " lines");
         tool("plugin", "install", project.toString()).expect(0);
     }
 

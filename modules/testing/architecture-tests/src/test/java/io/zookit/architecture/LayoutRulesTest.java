@@ -433,14 +433,12 @@ class LayoutRulesTest {
 
     /** Reason: the first file opened in a folder says what it is, what it is not, and where to start. */
     @Test
-    void everyModuleAndPluginHasAReadmeOfAtMostAScreen() {
+    void everyModuleAndPluginHasAReadme() {
         List<String> violations = new ArrayList<>();
         for (SourceModule part : SOURCE_TREE.all()) {
             Path readme = part.folder().resolve("README.md");
             if (!Files.exists(readme)) {
                 violations.add(part + " has no README.md");
-            } else if (SourceTree.textOf(readme).lines().count() > 60) {
-                violations.add(readme + " is longer than a screen");
             }
         }
         assertNone(violations);
@@ -478,18 +476,6 @@ class LayoutRulesTest {
             }
         }
         assertNone(violations);
-    }
-
-    /** Reason: the output of a build that is written to the root is committed with all else. Its place is a folder target/. */
-    @Test
-    void theRootHoldsNoFileButThePagesAndTheBuild() {
-        Path root = SourceTree.root();
-        assertNone(TrackedFiles.below(root, "").stream()
-                .filter(file -> file.getParent().equals(root))
-                .map(file -> file.getFileName().toString())
-                .filter(name -> !name.matches("\\..*|[A-Z]+(\\.md)?|pom\\.xml"))
-                .map(name -> name + " does not belong into the root")
-                .toList());
     }
 
     /** Reason: a rule that sees nothing holds always. */

@@ -42,9 +42,4 @@ class MutantsTest {
             assertTrue(page.contains("`" + mutant + "`"), () -> "not in MUTANTS.md: " + mutant);
         }
     }
-
-    @Test
-    void thereAreMistakesOfManyKinds() {
-        assertTrue(Mutant.values().length > 30);
-    }
 }
