@@ -30,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SteeringIT {
     private static final String SUPER = "super:secret";
 
+    /** Three transfers make each member the leader once. The soak profile repeats them. */
+    private static final int TRANSFERS = Boolean.getBoolean("zookit.sweep.all") ? 20 : 3;
+
     @TempDir
     Path directory = Path.of("");
 
@@ -53,11 +56,11 @@ class SteeringIT {
     }
 
     @Test
-    void movingTheLeaderTwentyTimesLosesNoSessionAndNoWrite() throws Exception {
+    void movingTheLeaderLosesNoSessionAndNoWrite() throws Exception {
         try (Ensemble ensemble = ensemble(3).startAll();
                 Ledger ledger = Ledger.start(ensemble.connectString(), 3)) {
             String server = ensemble.member(1).connectString();
-            for (int move = 0; move < 20; move++) {
+            for (int move = 0; move < TRANSFERS; move++) {
                 Member target = ensemble.member(ensemble.awaitLeader().id() % 3 + 1);
                 if (move % 10 == 0) {
                     underLoad(ledger, ensemble, "move-leader", server, Integer.toString(target.id()))
@@ -68,7 +71,7 @@ class SteeringIT {
                 assertEquals("leader", target.mode(), ensemble::text);
             }
             ledger.stop(ensemble);
-            ensemble.assertHolds(ledger, "after 20 moves");
+            ensemble.assertHolds(ledger, "after " + TRANSFERS + " transfers");
         }
     }
 
