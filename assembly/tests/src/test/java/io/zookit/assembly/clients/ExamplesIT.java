@@ -6,28 +6,50 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples of the documents, started as their page says, from the very files a reader sees. */
+/** Compiles and runs the programs in {@code docs/examples}. */
 class ExamplesIT {
     private static final Path EXAMPLES =
             Path.of("../../docs/examples").toAbsolutePath().normalize();
 
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
     private static Server server;
+
+    @TempDir
+    static Path classes = Path.of("");
 
     @TempDir
     Path directory = Path.of("");
 
+    /** Compiles each file separately, because readers run it as a single-file program. All share this JVM's compiler. */
+    private static void compileTheExamples() {
+        for (Path source : Distribution.list(EXAMPLES)) {
+            if (source.toString().endsWith(".java")) {
+                ByteArrayOutputStream output = new ByteArrayOutputStream();
+                String[] arguments = {"-proc:none", "-cp", CLASS_PATH, "-d", classes.toString(), source.toString()};
+                int exitCode = ToolProvider.getSystemJavaCompiler().run(null, output, output, arguments);
+                assertEquals(0, exitCode, () -> output.toString(Charset.defaultCharset()));
+            }
+        }
+    }
+
     @BeforeAll
-    static void startTheServer(@TempDir Path directory) throws Exception {
+    static void startTheServerAndCompile(@TempDir Path directory) throws Exception {
         server = Server.start(Distribution.built(), directory);
+        compileTheExamples();
     }
 
     @AfterAll
@@ -150,8 +172,8 @@ class ExamplesIT {
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
-                EXAMPLES.resolve(example + ".java").toString(),
+                classes + File.pathSeparator + CLASS_PATH,
+                example,
                 server.connectString());
         try (Running running = Running.start(directory, Map.of(), command)) {
             int exitCode = running.exitCode();
