@@ -82,11 +82,8 @@ class FourLetterCommandRunnerTest {
     @Test
     void withoutAThreadTheConnectionIsClosed() {
         FourLetterCommandRunner limited = new FourLetterCommandRunner(
-                facts, Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, work -> new Thread(work) {
-                    @Override
-                    public void start() {
-                        throw new OutOfMemoryError("unable to create native thread");
-                    }
+                facts, Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, work -> {
+                    throw new OutOfMemoryError("unable to create native thread (simulated)");
                 });
         limited.submit(connection, new FourLetterCommand() {
             @Override

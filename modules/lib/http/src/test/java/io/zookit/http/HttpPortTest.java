@@ -252,7 +252,7 @@ class HttpPortTest {
     @Test
     void thePortRecoversWhenThreadsCanStartAgain() throws IOException {
         AtomicBoolean exhausted = new AtomicBoolean();
-        try (HttpPort other = open(ANY, task -> exhausted.get() ? new UnstartableThread() : new Thread(task))) {
+        try (HttpPort other = open(ANY, task -> exhausted.get() ? noThread() : new Thread(task))) {
             exhausted.set(true);
             try (Socket noEventLoop = RawHttp.connect(other)) {
                 assertClosed(noEventLoop);
@@ -273,6 +273,11 @@ class HttpPortTest {
         try (HttpPort again = open(port.address(), Thread::new)) {
             assertEquals(port.address(), again.address());
         }
+    }
+
+    /** Fails in the factory, because the executors of newer JDKs do not call an overridden {@link Thread#start}. */
+    private static Thread noThread() {
+        throw new OutOfMemoryError("unable to create native thread (simulated)");
     }
 
     private static final class UnstartableThread extends Thread {

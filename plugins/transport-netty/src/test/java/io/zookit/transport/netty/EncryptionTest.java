@@ -47,7 +47,7 @@ class EncryptionTest {
                 ServerTls.open(settings, ServerClock.system()),
                 1000,
                 0,
-                work -> made.incrementAndGet() == 1 ? new MissingThread() : new Thread(work));
+                work -> made.incrementAndGet() == 1 ? noThread() : new Thread(work));
         writeKeys(200);
         encryption.checkFiles(true);
         assertEquals(99.5, encryption.certificateDays(), 1);
@@ -60,10 +60,8 @@ class EncryptionTest {
         assertEquals(2, made.get());
     }
 
-    private static final class MissingThread extends Thread {
-        @Override
-        public synchronized void start() {
-            throw new OutOfMemoryError("unable to create native thread, as a test wants it");
-        }
+    /** Fails in the factory, because the executors of newer JDKs do not call an overridden {@link Thread#start}. */
+    private static Thread noThread() {
+        throw new OutOfMemoryError("unable to create native thread (simulated)");
     }
 }

@@ -9,12 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class AuthExecutorTest {
-    /** The system has no room for it. */
-    private static final class MissingThread extends Thread {
-        @Override
-        public synchronized void start() {
-            throw new OutOfMemoryError("unable to create native thread, as a test wants it");
-        }
+    /** Fails in the factory, because the executors of newer JDKs do not call an overridden {@link Thread#start}. */
+    private static Thread noThread() {
+        throw new OutOfMemoryError("unable to create native thread (simulated)");
     }
 
     /** Credentials come on the threads of the transport, which serve other clients too. */
@@ -22,7 +19,7 @@ class AuthExecutorTest {
     void withoutAThreadCredentialsAreTurnedAwayAndLaterOnesAreNot() throws Exception {
         AtomicBoolean hasThreads = new AtomicBoolean();
         AuthExecutor authExecutor =
-                new AuthExecutor("digest", work -> hasThreads.get() ? new Thread(work) : new MissingThread());
+                new AuthExecutor("digest", work -> hasThreads.get() ? new Thread(work) : noThread());
         FutureTask<String> work = new FutureTask<>(() -> "proved");
         assertFalse(authExecutor.execute(work));
         assertEquals(0, authExecutor.busy());
