@@ -379,7 +379,10 @@ class HistoryIT {
                 tool(0, "undelete", "/app", "--data", member.configuration(), "--dry-run");
                 disk.setSyncMillis(member, SlowDisk.STALLED_MILLIS);
                 zk.create("/stalls-the-log", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                member.awaitStored("/stalls-the-log");
+                // The log may already have stalled in the sync of an earlier transaction.
+                Waiting.until(
+                        () -> member.text().contains("(log) has waited") || member.stores("/stalls-the-log"),
+                        member::text);
                 zk.delete(zk.create("/app", Client.bytes("newer"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT), -1);
 
                 http(503, port, "POST", "undelete?path=/app&dryRun=false", ADMIN);
