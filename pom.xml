@@ -60,10 +60,6 @@
         <module>modules/tools/gateway</module>
         <module>modules/tools/takeover</module>
         <module>modules/tools/launchers</module>
-        <module>modules/testing/tck</module>
-        <module>modules/testing/pipeline-fixtures</module>
-        <module>modules/testing/local-server</module>
-        <module>modules/testing/apache-server</module>
         <module>plugins</module>
         <module>assembly</module>
     </modules>
@@ -73,8 +69,8 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- The smoke tests of the distribution. -->
-        <zookit.smokeITs>LayoutIT, ConfigurationPageIT, CuratorIT, RestartIT, EnsembleWordsIT</zookit.smokeITs>
+        <!-- The profile "java-17" overrides this. -->
+        <zookit.failOnWarning>false</zookit.failOnWarning>
         <!-- The profile "coverage" sets this JVM option of the tests. -->
         <zookit.coverageAgent/>
         <!-- With less inlining, the optimizing compiler needs much less CPU time. The start scripts and the tests use these options. -->
@@ -524,11 +520,6 @@
                     <version>3.14.1</version>
                     <configuration>
                         <parameters>true</parameters>
-                        <showWarnings>true</showWarnings>
-                        <compilerArgs>
-                            <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-exports,-classfile</arg>
-                            <arg>-Werror</arg>
-                        </compilerArgs>
                     </configuration>
                     <executions>
                         <execution>
@@ -571,6 +562,7 @@
                         <includes>
                             <include>${zookit.includedITs}</include>
                         </includes>
+                        <excludedGroups>${zookit.excludedTags}</excludedGroups>
                         <environmentVariables>
                             <LC_ALL>C.UTF-8</LC_ALL>
                         </environmentVariables>
@@ -634,8 +626,6 @@
                         <outputFormat>json</outputFormat>
                         <skipAttach>true</skipAttach>
                         <includeProvidedScope>false</includeProvidedScope>
-                        <!-- Test support; not part of any distribution. -->
-                        <excludeArtifactId>zookit-tck,zookit-pipeline-fixtures,zookit-local-server,zookit-apache-server</excludeArtifactId>
                     </configuration>
                 </plugin>
             </plugins>
@@ -647,7 +637,8 @@
                 <version>3.6.2</version>
                 <executions>
                     <execution>
-                        <id>rules</id>
+                        <id>prerequisites</id>
+                        <inherited>false</inherited>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
@@ -659,18 +650,6 @@
                                 <requireMavenVersion>
                                     <version>[3.8,)</version>
                                 </requireMavenVersion>
-                                <banDuplicatePomDependencyVersions/>
-                                <dependencyConvergence>
-                                    <excludedScopes>
-                                        <scope>test</scope>
-                                    </excludedScopes>
-                                </dependencyConvergence>
-                                <banDynamicVersions>
-                                    <allowSnapshots>true</allowSnapshots>
-                                    <excludedScopes>
-                                        <scope>test</scope>
-                                    </excludedScopes>
-                                </banDynamicVersions>
                             </rules>
                         </configuration>
                     </execution>
@@ -682,6 +661,11 @@
                 <version>2.46.1</version>
                 <configuration>
                     <java>
+                        <includes>
+                            <include>src/main/java/**/*.java</include>
+                            <include>src/test/java/**/*.java</include>
+                            <include>.ci/*.java</include>
+                        </includes>
                         <!-- Also sorts the imports and removes unused ones. -->
                         <palantirJavaFormat>
                             <version>${palantir-java-format.version}</version>
@@ -690,15 +674,6 @@
                         <endWithNewline/>
                     </java>
                 </configuration>
-                <executions>
-                    <execution>
-                        <id>format-check</id>
-                        <phase>process-sources</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
         </plugins>
     </build>
@@ -715,6 +690,10 @@
             <modules>
                 <module>modules/api/bom</module>
                 <module>modules/api/plugin-parent</module>
+                <module>modules/testing/tck</module>
+                <module>modules/testing/pipeline-fixtures</module>
+                <module>modules/testing/local-server</module>
+                <module>modules/testing/apache-server</module>
                 <module>modules/testing/simulator</module>
                 <module>modules/testing/junit</module>
                 <module>modules/testing/test-server</module>
@@ -729,7 +708,7 @@
                 <module>modules/testing/differential</module>
             </modules>
         </profile>
-        <!-- The test tiers. "quick" is the default; the profiles after it override its properties. -->
+        <!-- The test tiers; see docs/internals/testing.md. "quick" is the default, and each later tier overrides the earlier ones. -->
         <profile>
             <id>quick</id>
             <activation>
@@ -738,9 +717,11 @@
                 </property>
             </activation>
             <properties>
-                <zookit.excludedTags>slow</zookit.excludedTags>
-                <!-- Any other integration test needs the full or the soak tier. -->
-                <zookit.includedITs>${zookit.smokeITs}</zookit.includedITs>
+                <zookit.excludedTags>slow,full,soak</zookit.excludedTags>
+                <!-- The smoke tests of the distribution. -->
+                <zookit.includedITs>LayoutIT, ConfigurationPageIT, CuratorIT</zookit.includedITs>
+                <!-- The tags that select the tests of assembly/tests. If empty, all are selected. -->
+                <zookit.distributionTags/>
                 <!-- The JIT options of modules whose tests compute for long. Only long runs repay the optimizing compiler. -->
                 <zookit.jit>-XX:TieredStopAtLevel=1</zookit.jit>
                 <zookit.sim.seeds>5</zookit.sim.seeds>
@@ -752,42 +733,26 @@
                 <zookit.differential.together>false</zookit.differential.together>
             </properties>
         </profile>
-        <!-- A test that -Dtest selects runs even if it is slow. -->
+        <!-- mvn verify -Ppremerge: the static checks, and the tests that must pass before a merge. No other profile checks style or warnings. -->
         <profile>
-            <id>selected-tests</id>
-            <activation>
-                <property>
-                    <name>test</name>
-                </property>
-            </activation>
+            <id>premerge</id>
             <properties>
-                <zookit.excludedTags/>
-            </properties>
-        </profile>
-        <!-- mvn verify -Pfull: all checks, and all tests but those tagged "soak". -->
-        <profile>
-            <id>full</id>
-            <properties>
-                <zookit.excludedTags>soak</zookit.excludedTags>
-                <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
+                <zookit.excludedTags>full,soak</zookit.excludedTags>
+                <zookit.includedITs>**/*IT</zookit.includedITs>
+                <zookit.distributionTags>premerge</zookit.distributionTags>
                 <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
-                <zookit.sim.fresh>false</zookit.sim.fresh>
-                <zookit.explore.states>20000</zookit.explore.states>
-                <fuzz.executions>500000</fuzz.executions>
-                <fuzz.frames>100000</fuzz.frames>
                 <zookit.differential.operations>10000</zookit.differential.operations>
-                <zookit.differential.together>false</zookit.differential.together>
             </properties>
             <build>
                 <plugins>
-                    <!-- Forces compilation, because Error Prone would not see classes that another tier has compiled. -->
+                    <!-- The compiler would not check the classes of an earlier build, and its reports would hide omitted tests. -->
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
                         <artifactId>maven-clean-plugin</artifactId>
                         <executions>
                             <execution>
-                                <id>recompile</id>
+                                <id>earlier-results</id>
                                 <phase>initialize</phase>
                                 <goals>
                                     <goal>clean</goal>
@@ -796,9 +761,10 @@
                                     <excludeDefaultDirectories>true</excludeDefaultDirectories>
                                     <filesets>
                                         <fileset>
-                                            <directory>${project.build.outputDirectory}</directory>
+                                            <directory>${project.build.directory}</directory>
                                             <includes>
-                                                <include>**/*.class</include>
+                                                <include>*classes/**/*.class</include>
+                                                <include>*-reports/*</include>
                                             </includes>
                                         </fileset>
                                     </filesets>
@@ -806,14 +772,82 @@
                             </execution>
                         </executions>
                     </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <inherited>false</inherited>
+                        <executions>
+                            <execution>
+                                <id>linters</id>
+                                <phase>validate</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <exec executable="bash" dir="${project.basedir}" failonerror="true">
+                                            <arg value=".ci/lint.sh"/>
+                                        </exec>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>dependencies</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <banDuplicatePomDependencyVersions/>
+                                        <dependencyConvergence>
+                                            <excludedScopes>
+                                                <scope>test</scope>
+                                            </excludedScopes>
+                                        </dependencyConvergence>
+                                        <banDynamicVersions>
+                                            <allowSnapshots>true</allowSnapshots>
+                                            <excludedScopes>
+                                                <scope>test</scope>
+                                            </excludedScopes>
+                                        </banDynamicVersions>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>format-check</id>
+                                <phase>process-sources</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
                 </plugins>
                 <pluginManagement>
                     <plugins>
-                        <!-- Error Prone and NullAway check production code. They take longer than the compilation itself. -->
                         <plugin>
                             <groupId>org.apache.maven.plugins</groupId>
                             <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <failOnWarning>${zookit.failOnWarning}</failOnWarning>
+                                <compilerArgs>
+                                    <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-exports,-classfile</arg>
+                                </compilerArgs>
+                            </configuration>
                             <executions>
+                                <!-- Error Prone and NullAway check production code. They take longer than the compilation itself. -->
                                 <execution>
                                     <id>default-compile</id>
                                     <configuration>
@@ -843,12 +877,27 @@
                 </pluginManagement>
             </build>
         </profile>
+        <!-- mvn verify -Pfull: every test but the endurance run. -->
+        <profile>
+            <id>full</id>
+            <properties>
+                <zookit.excludedTags>soak</zookit.excludedTags>
+                <zookit.includedITs>**/*IT</zookit.includedITs>
+                <zookit.distributionTags/>
+                <zookit.jit>${zookit.optimizingJit}</zookit.jit>
+                <zookit.sim.seeds>270</zookit.sim.seeds>
+                <fuzz.executions>2000000</fuzz.executions>
+                <fuzz.frames>100000</fuzz.frames>
+                <zookit.differential.operations>10000</zookit.differential.operations>
+            </properties>
+        </profile>
         <!-- mvn verify -Psoak: all tests, with more iterations and fresh seeds. assembly/tests has further properties. -->
         <profile>
             <id>soak</id>
             <properties>
                 <zookit.excludedTags/>
-                <zookit.includedITs>**/IT*,**/*IT,**/*ITCase</zookit.includedITs>
+                <zookit.includedITs>**/*IT</zookit.includedITs>
+                <zookit.distributionTags/>
                 <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>1500</zookit.sim.seeds>
                 <zookit.sim.fresh>true</zookit.sim.fresh>
@@ -857,6 +906,39 @@
                 <fuzz.frames>1000000</fuzz.frames>
                 <zookit.differential.operations>1000000</zookit.differential.operations>
                 <zookit.differential.together>true</zookit.differential.together>
+            </properties>
+        </profile>
+        <!-- A test that -Dtest or -Dit.test names runs in any tier. -->
+        <profile>
+            <id>selected-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <zookit.excludedTags/>
+            </properties>
+        </profile>
+        <profile>
+            <id>selected-integration-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <zookit.distributionTags/>
+            </properties>
+        </profile>
+        <!-- Each JDK adds warnings, so they fail the pre-merge tier only on the oldest supported one. -->
+        <profile>
+            <id>java-17</id>
+            <activation>
+                <jdk>17</jdk>
+            </activation>
+            <properties>
+                <zookit.failOnWarning>true</zookit.failOnWarning>
             </properties>
         </profile>
         <!-- Records the coverage of any tier. mvn -N -Pcoverage antrun:run@coverage-report then reports on all recorded runs. -->
@@ -956,7 +1038,7 @@
                         <version>3.11.2</version>
                         <configuration>
                             <quiet>true</quiet>
-                            <!-- Error Prone already checks the comments in the full tier. -->
+                            <!-- Error Prone already checks the comments in the pre-merge tier. -->
                             <doclint>none</doclint>
                             <notimestamp>true</notimestamp>
                             <detectOfflineLinks>false</detectOfflineLinks>
@@ -997,7 +1079,8 @@
                 </plugins>
             </build>
         </profile>
-        <!-- mvn package -Dserver: the fastest build of a runnable server. Skips test compilation and static checks. -->
+        <!-- mvn package -Dserver: the fastest build of a runnable server. It omits the test support modules, so other
+             modules declare dependencies on them in their profile "everything". -->
         <profile>
             <id>server</id>
             <activation>
@@ -1007,29 +1090,7 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
             </properties>
-            <build>
-                <pluginManagement>
-                    <plugins>
-                        <plugin>
-                            <groupId>org.apache.maven.plugins</groupId>
-                            <artifactId>maven-compiler-plugin</artifactId>
-                            <executions>
-                                <execution>
-                                    <id>default-compile</id>
-                                    <configuration>
-                                        <compilerArgs combine.self="override">
-                                            <arg>-XDstringConcat=inline</arg>
-                                        </compilerArgs>
-                                        <annotationProcessorPaths combine.self="override"/>
-                                    </configuration>
-                                </execution>
-                            </executions>
-                        </plugin>
-                    </plugins>
-                </pluginManagement>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -2,7 +2,7 @@
 # Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets JAVA25_HOME.
 
 if [ "$(id -u)" != 0 ]; then
-  echo "Run this as root: some tests switch users and create network namespaces. Other users can run mvn verify -Pfull." >&2
+  echo "Run this as root: some tests switch users and create network namespaces. Other users can run mvn verify -Ppremerge or .ci/full." >&2
   exit 1
 fi
 

@@ -583,5 +583,27 @@
                 </plugins>
             </build>
         </profile>
+        <!-- mvn package -Dserver omits the ZIP archive. -->
+        <profile>
+            <id>server</id>
+            <activation>
+                <property>
+                    <name>server</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-assembly-plugin</artifactId>
+                        <configuration>
+                            <formats>
+                                <format>tar.gz</format>
+                            </formats>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
     </profiles>
 </project>

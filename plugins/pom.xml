@@ -54,17 +54,6 @@
             <artifactId>slf4j-api</artifactId>
             <scope>provided</scope>
         </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-tck</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-nop</artifactId>
-            <version>${slf4j.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -147,7 +136,7 @@
     </build>
 
     <profiles>
-        <!-- Plugins outside the standard distribution, which a server-only build skips. -->
+        <!-- Plugins outside the standard distribution, and the test dependencies, which a server-only build skips. -->
         <profile>
             <id>everything</id>
             <activation>
@@ -161,6 +150,19 @@
                 <module>authorization-file</module>
                 <module>example-auth-token</module>
             </modules>
+            <dependencies>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-tck</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.slf4j</groupId>
+                    <artifactId>slf4j-nop</artifactId>
+                    <version>${slf4j.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
         </profile>
     </profiles>
 </project>

@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -13,13 +14,31 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # A pull request runs the pre-merge tier, which has no part name. A push to main and a manual run add each part of the full tier.
+  plan:
+    runs-on: ubuntu-24.04
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        shell: bash
+        run: |
+          parts='[""]'
+          if [ "$GITHUB_EVENT_NAME" != pull_request ]; then
+            parts="$(.ci/full --list | jq --raw-input --null-input --compact-output '["", inputs]')"
+          fi
+          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+
   test:
+    name: ${{ matrix.part || 'premerge' }}
+    needs: plan
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        part: [modules, 1/4, 2/4, 3/4, 4/4]
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
     container:
       image: debian:12
       # The tests create network namespaces and mount small file systems.

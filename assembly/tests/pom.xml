@@ -20,8 +20,6 @@
         <maven.deploy.skip>true</maven.deploy.skip>
         <!-- The directory under test; another distribution is tested with -Dzookit.distribution=/its/path -->
         <zookit.distribution>${project.basedir}/../target/zookit</zookit.distribution>
-        <!-- Skips the integration tests of this module only. The smoke tests on another JDK still run. -->
-        <zookit.skipDistributionITs>${skipITs}</zookit.skipDistributionITs>
         <!-- The number of znodes converted between storages; the soak profile uses more. -->
         <zookit.moving.znodes>5000</zookit.moving.znodes>
         <!-- How often ensemble members are killed or paused, and how often the network is partitioned. -->
@@ -293,7 +291,7 @@
                     <useModulePath>false</useModulePath>
                     <trimStackTrace>false</trimStackTrace>
                     <argLine>@{zookit.coverageAgent} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-                    <excludedGroups>${zookit.excludedTags}</excludedGroups>
+                    <groups>${zookit.distributionTags}</groups>
                     <!-- The tests often wait for processes and timeouts, so two classes run at a time. -->
                     <forkCount>2</forkCount>
                     <!-- Ends with the short classes of the package "clients", so that no long class runs alone. -->
@@ -325,9 +323,6 @@
                             <goal>integration-test</goal>
                             <goal>verify</goal>
                         </goals>
-                        <configuration>
-                            <skipITs>${zookit.skipDistributionITs}</skipITs>
-                        </configuration>
                     </execution>
                 </executions>
             </plugin>
@@ -365,33 +360,59 @@
                 </plugins>
             </build>
         </profile>
-        <!-- mvn verify -Dzookit.smokeJdk=DIRECTORY: repeats the smoke tests, and their servers, on another JDK. -->
+        <!-- The pre-merge tier ends with a list of what it has omitted. -->
         <profile>
-            <id>smoke-jdk</id>
-            <activation>
-                <property>
-                    <name>zookit.smokeJdk</name>
-                </property>
-            </activation>
+            <id>premerge</id>
+            <!-- These only order the build: the list needs their test reports. -->
+            <dependencies>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-architecture-tests</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-damage</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-differential</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-fuzz</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
             <build>
                 <plugins>
                     <plugin>
                         <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <artifactId>maven-antrun-plugin</artifactId>
                         <executions>
                             <execution>
-                                <id>smoke-jdk</id>
+                                <id>omitted-tests</id>
+                                <phase>verify</phase>
                                 <goals>
-                                    <goal>integration-test</goal>
-                                    <goal>verify</goal>
+                                    <goal>run</goal>
                                 </goals>
                                 <configuration>
-                                    <jvm>${zookit.smokeJdk}/bin/java</jvm>
-                                    <includes combine.self="override">
-                                        <include>${zookit.smokeITs}</include>
-                                    </includes>
-                                    <reportNameSuffix>smoke-jdk</reportNameSuffix>
-                                    <summaryFile>${project.build.directory}/failsafe-reports/smoke-jdk-summary.xml</summaryFile>
+                                    <skip>${skipTests}</skip>
+                                    <target>
+                                        <exec executable="${java.home}/bin/java" dir="${project.basedir}/../.." failonerror="true">
+                                            <arg value=".ci/OmittedTests.java"/>
+                                        </exec>
+                                    </target>
                                 </configuration>
                             </execution>
                         </executions>

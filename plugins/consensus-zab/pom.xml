@@ -36,63 +36,6 @@
             <artifactId>zookit-wire</artifactId>
             <scope>provided</scope>
         </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage-memory</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage-mapdb</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-tree</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Generates certificates for the tests. -->
-        <dependency>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-pkitesting</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Third-party servers for the interoperability tests. -->
-        <dependency>
-            <groupId>org.apache.zookeeper</groupId>
-            <artifactId>zookeeper</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.dropwizard.metrics</groupId>
-            <artifactId>metrics-core</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.xerial.snappy</groupId>
-            <artifactId>snappy-java</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-apache-server</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>org.jetbrains.lincheck</groupId>
-            <artifactId>lincheck</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Lincheck needs a newer version than the one that ships with MapDB. -->
-        <dependency>
-            <groupId>org.jetbrains.kotlin</groupId>
-            <artifactId>kotlin-stdlib</artifactId>
-            <version>${lincheck.kotlin.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -112,4 +55,75 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The test dependencies, which -Dserver does not build. -->
+        <profile>
+            <id>everything</id>
+            <activation>
+                <property>
+                    <name>!server</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-storage-memory</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-storage-mapdb</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-tree</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Generates certificates for the tests. -->
+                <dependency>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-pkitesting</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Third-party servers for the interoperability tests. -->
+                <dependency>
+                    <groupId>org.apache.zookeeper</groupId>
+                    <artifactId>zookeeper</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.dropwizard.metrics</groupId>
+                    <artifactId>metrics-core</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.xerial.snappy</groupId>
+                    <artifactId>snappy-java</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-apache-server</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.jetbrains.lincheck</groupId>
+                    <artifactId>lincheck</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Lincheck needs a newer version than the one that ships with MapDB. -->
+                <dependency>
+                    <groupId>org.jetbrains.kotlin</groupId>
+                    <artifactId>kotlin-stdlib</artifactId>
+                    <version>${lincheck.kotlin.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

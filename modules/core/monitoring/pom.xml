@@ -43,11 +43,25 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-pipeline-fixtures</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
+
+    <profiles>
+        <!-- The test dependencies, which -Dserver does not build. -->
+        <profile>
+            <id>everything</id>
+            <activation>
+                <property>
+                    <name>!server</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-pipeline-fixtures</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -19,11 +19,25 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-member</artifactId>
         </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-pipeline-fixtures</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
+
+    <profiles>
+        <!-- The test dependencies, which -Dserver does not build. -->
+        <profile>
+            <id>everything</id>
+            <activation>
+                <property>
+                    <name>!server</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-pipeline-fixtures</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

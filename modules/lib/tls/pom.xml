@@ -26,17 +26,31 @@
             <artifactId>slf4j-api</artifactId>
             <scope>provided</scope>
         </dependency>
-        <!-- Plugin settings for the tests. -->
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-tck</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Generates certificates for the tests. -->
-        <dependency>
-            <groupId>io.netty</groupId>
-            <artifactId>netty-pkitesting</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
+
+    <profiles>
+        <!-- The test dependencies, which -Dserver does not build. -->
+        <profile>
+            <id>everything</id>
+            <activation>
+                <property>
+                    <name>!server</name>
+                </property>
+            </activation>
+            <dependencies>
+                <!-- Plugin settings for the tests. -->
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-tck</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Generates certificates for the tests. -->
+                <dependency>
+                    <groupId>io.netty</groupId>
+                    <artifactId>netty-pkitesting</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

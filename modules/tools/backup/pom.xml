@@ -31,24 +31,38 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-subtree</artifactId>
         </dependency>
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-nop</artifactId>
-            <version>${slf4j.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <!-- A server for the tests, and its dependencies. -->
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-local-server</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-protocol-keeper</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
+
+    <profiles>
+        <!-- The test dependencies, which -Dserver does not build. -->
+        <profile>
+            <id>everything</id>
+            <activation>
+                <property>
+                    <name>!server</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>org.slf4j</groupId>
+                    <artifactId>slf4j-nop</artifactId>
+                    <version>${slf4j.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <!-- A server for the tests, and its dependencies. -->
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-local-server</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-protocol-keeper</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -49,7 +49,7 @@
                 <artifactId>maven-enforcer-plugin</artifactId>
                 <executions>
                     <execution>
-                        <id>rules</id>
+                        <id>dependencies</id>
                         <configuration>
                             <rules>
                                 <dependencyConvergence>

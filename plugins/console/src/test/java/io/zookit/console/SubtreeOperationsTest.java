@@ -11,10 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ACL edits, recursive deletes, exports, imports and live updates through the console's API. */
+@Tag("slow")
 class SubtreeOperationsTest {
     private static final String API = "/console/api/";
     private static final String HEADER = "# znodes 2\n";

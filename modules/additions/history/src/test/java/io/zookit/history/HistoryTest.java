@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The history engine on the files of both disk storages, while the storage is open. */
 @ParameterizedClass
 @ValueSource(strings = {"mapdb", "files"})
+@Tag("slow")
 final class HistoryTest {
     private static final QueryLimits LIMITS = new QueryLimits(1 << 26, "", () -> {});
 
@@ -283,7 +284,6 @@ final class HistoryTest {
     }
 
     @Test
-    @Tag("slow")
     void aSegmentWithManyPathsIsIndexedInBatches() {
         log.create("/many", "");
         for (int i = 0; i < 300; i++) {

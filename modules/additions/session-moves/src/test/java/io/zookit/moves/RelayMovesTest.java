@@ -26,11 +26,13 @@ import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Conditional moves, at the leader and at the member that receives the session. */
+@Tag("slow")
 class RelayMovesTest {
     private static final long LEARNER = 7;
     private static final long SESSION = 0x200_0000_0000_0001L;

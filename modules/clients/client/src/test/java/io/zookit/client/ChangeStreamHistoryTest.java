@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories with connections that end at any moment: what a stream tells makes of nothing what is there. */
+@Tag("slow")
 class ChangeStreamHistoryTest {
     private static final int HISTORIES = 2_000;
     private static final List<String> PATHS =

@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ACLs of the znodes that recipes create. */
+@Tag("slow")
 class AclTest {
     private static final int WITHOUT_ADMIN = Permissions.ALL & ~Permissions.ADMIN;
 

@@ -19,10 +19,12 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may do what, through the standard schemes. */
+@Tag("slow")
 class AccessTest {
     private static final Id ALICE = new Id("digest", "alice:" + digestOf("alice:secret"));
 

@@ -30,10 +30,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a scheme of a plugin can do to the clients of a running server, and what it cannot. */
+@Tag("slow")
 class AuthPluginTest {
     private static final Acl MINE = new Acl(Permissions.ALL, new Id("auth", ""));
 

@@ -11,10 +11,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everything is bounded, and nothing that is full stays so: with the smallest rings, saturated from all sides, all is answered. */
+@Tag("slow")
 class BackPressureTest {
     private static final int CLIENTS = 8;
     private static final int REQUESTS = 1_500;

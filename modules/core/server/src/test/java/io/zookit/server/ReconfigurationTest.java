@@ -23,12 +23,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients see of an ensemble's members, and how they change them. */
 @Timeout(180)
+@Tag("slow")
 class ReconfigurationTest {
     private static final String CONFIG = "/zookeeper/config";
 

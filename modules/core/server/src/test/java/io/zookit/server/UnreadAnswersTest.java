@@ -10,10 +10,12 @@ import io.zookit.wire.JuteWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that ask for more than they read, with a bound for unread answers that few of them reach. */
+@Tag("slow")
 class UnreadAnswersTest {
     private static final int LONG = 900_000;
     private static final String BOUND = Integer.toString(2 << 20);

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaves in cells: their moves, their conversion to objects, and their way through snapshot blocks. */
+@Tag("slow")
 class PackedLeafTest extends DataTreeFixture {
     private static final PersistedStat LEAF = new PersistedStat(3, 4, 5, 6, 7, 0, 0, 0, 3);
 
@@ -73,7 +74,6 @@ class PackedLeafTest extends DataTreeFixture {
         assertEquals(HeapUsageTest.recount(tree), tree.heapBytes(HeapUsageTest.WIDE));
     }
 
-    @Tag("slow")
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {51, 52, 53})
     void wideDirectoriesAndTheirSnapshotsFollowTheModel(long seed) {

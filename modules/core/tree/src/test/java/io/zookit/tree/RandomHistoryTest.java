@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Long random histories through the tree, its pending view and the model at once. */
+@Tag("slow")
 class RandomHistoryTest {
     private static final int STEPS = 12_000;
     private static final int IN_FLIGHT_MAX = 30;

@@ -7,10 +7,12 @@ import io.zookit.model.TxnHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A history replayed on a tree that already holds a part of it ends in the same tree. */
+@Tag("slow")
 class ReplayTest {
     private static final int TRANSACTIONS = 60;
 

@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random histories against {@link TwoTableModel}, at few paths so that every mixture of modes comes up. */
+@Tag("slow")
 class WatchTableModelTest {
     private static final List<String> PATHS =
             List.of("/", "/a", "/a/b", "/a/b/c", "/a/bb", "/ab", "/é", "/é/x", "/a/b/c/d");

@@ -34,12 +34,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the transfer of stored blocks, and fuzzes its parser. */
+@Tag("slow")
 class BlockTransferTest {
     private static final long ZXID = 17;
     private static final int FRAME_OVERHEAD_BYTES = 13;

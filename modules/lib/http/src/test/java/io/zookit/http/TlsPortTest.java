@@ -24,11 +24,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Ports of plugins as their clients come to them: plain, by TLS, with certificates and without. */
+@Tag("slow")
 class TlsPortTest {
     private static final TlsSettings TLS = new TlsSettings(
             "metricsProvider.ssl.",

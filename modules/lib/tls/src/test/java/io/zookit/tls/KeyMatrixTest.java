@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Loads files that {@code openssl} 3 and {@code keytool} generate. Each file either completes a mutual TLS handshake, or is rejected with
  * its cause. If the error suggests a conversion, the test runs that command and loads the result.
  */
-@Tag("slow")
+@Tag("full")
 class KeyMatrixTest {
     private static final String PASSWORD = "hunter2";
     private static final String PASS = "pass:" + PASSWORD;

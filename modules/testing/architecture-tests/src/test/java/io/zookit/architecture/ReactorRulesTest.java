@@ -119,12 +119,31 @@ class ReactorRulesTest {
             SourceTree.filesBelow(folder.resolve("src/test/java"), ".java")
                     .forEach(file -> sources.add(file.toString()));
         }
-        String names = text(pom(SourceTree.root()), "properties", "zookit.smokeITs");
+        Element profiles = children(pom(SourceTree.root()), "profiles").get(0);
+        Element quick = children(profiles, "profile").stream()
+                .filter(profile -> text(profile, "id").equals("quick"))
+                .findFirst()
+                .orElseThrow();
+        String names = text(quick, "properties", "zookit.includedITs");
         for (String name : names.split("\\s*,\\s*", -1)) {
             assertTrue(
                     sources.stream().anyMatch(file -> file.endsWith("/" + name + ".java")),
-                    "zookit.smokeITs in pom.xml names a test that does not exist: " + name);
+                    "zookit.includedITs in pom.xml names a test that does not exist: " + name);
         }
+    }
+
+    /** Reason: the pre-merge tier runs only the tagged tests of the distribution, so it would miss a new subject. */
+    @Test
+    void everySubjectHasAPremergeTest() {
+        Set<Path> subjects = new TreeSet<>();
+        Set<Path> covered = new TreeSet<>();
+        for (Path test : SourceTree.filesBelow(SourceTree.root().resolve("assembly/tests/src/test/java"), "IT.java")) {
+            subjects.add(test.getParent().getFileName());
+            if (SourceTree.textOf(test).contains("@Tag(\"premerge\")")) {
+                covered.add(test.getParent().getFileName());
+            }
+        }
+        assertEquals(subjects, covered);
     }
 
     /** Reason: a rule that sees nothing holds always. */

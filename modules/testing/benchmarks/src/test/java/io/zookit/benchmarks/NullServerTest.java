@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the null server on threads of this process. The driver validates the length and order of every response. */
 @Timeout(120)
+@Tag("slow")
 class NullServerTest {
     private static final Duration WINDOW = Duration.ofMillis(20);
 

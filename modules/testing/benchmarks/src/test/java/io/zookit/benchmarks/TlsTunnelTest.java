@@ -13,12 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tunnel with a server that sends back what it gets. */
 @Timeout(60)
+@Tag("slow")
 class TlsTunnelTest {
     private static SSLServerSocket server(Path keys) throws Exception {
         char[] password = ServerKeys.PASSWORD.toCharArray();

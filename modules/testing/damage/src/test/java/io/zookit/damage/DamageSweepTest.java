@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Crosses every kind of file with every kind of damage. No client may miss an acknowledged znode. */
-@Tag("slow")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("full")
 class DamageSweepTest {
     private static final int RUNS = 4;
 

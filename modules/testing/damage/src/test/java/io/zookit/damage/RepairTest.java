@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a member repairs itself, when it waits, and what it keeps. */
+@Tag("slow")
 class RepairTest {
     @TempDir
     Path directory;
@@ -92,7 +93,6 @@ class RepairTest {
         }
     }
 
-    @Tag("slow")
     @Test
     void restoredFileEndsTheWait() throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
@@ -314,7 +314,6 @@ class RepairTest {
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void busyLeaderReplacesItsDamagedLog(Layout layout) throws IOException {

@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Crosses the ways to copy a data directory with the ways to restore it. The operator runs only the command that the server
  * names. Every restored or emptied server must then serve the copy, and at least what Apache ZooKeeper reads from it.
  */
-@Tag("slow")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
+@Tag("full")
 class RestoreSweepTest {
     private static final String COMMAND = "zkTool.sh salvage --restored";
 

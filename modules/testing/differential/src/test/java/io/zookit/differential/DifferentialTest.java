@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The same random requests to this server and to Apache ZooKeeper. A failure says the command that plays it again, and the shortest
  * list of steps found that still differs.
  */
+@Tag("slow")
 class DifferentialTest {
     private static final String PROPERTY = "zookit.differential.";
     private static final long USUAL_SEED = 20_261_122;

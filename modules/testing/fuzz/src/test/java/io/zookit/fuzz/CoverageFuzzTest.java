@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
  * The decoders as targets for coverage-guided fuzzing. In a build each runs its known inputs once; with {@code JAZZER_FUZZ=1} in the
  * environment one target, chosen by {@code -Dtest=CoverageFuzzTest#request}, goes looking for new ones.
  */
-@Tag("slow")
+@Tag("full")
 class CoverageFuzzTest {
     private final Oracle oracle = new Oracle();
 

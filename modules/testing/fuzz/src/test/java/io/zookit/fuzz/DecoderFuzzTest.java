@@ -16,12 +16,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every decoder against bytes that a generator with knowledge of the protocol has made and damaged. A failure prints the seed and
  * the input; {@code -Dfuzz.seed} repeats a run.
  */
+@Tag("slow")
 class DecoderFuzzTest {
     private static final int WARM_UP = 10_000;
     private static final int EVERY_TRUNCATION_ONE_IN = 100;

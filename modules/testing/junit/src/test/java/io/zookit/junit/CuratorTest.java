@@ -10,10 +10,12 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.RetryOneTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The same for programs that use Curator, with one server for each test. */
+@Tag("slow")
 class CuratorTest {
     @RegisterExtension
     final ZookitExtension zookit = ZookitExtension.standalone();

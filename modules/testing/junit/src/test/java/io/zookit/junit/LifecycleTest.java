@@ -29,9 +29,11 @@ import java.util.function.LongConsumer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When servers begin and end, and what they share: nothing. */
+@Tag("slow")
 class LifecycleTest {
     private final ZookitExtension memory = ZookitExtension.standalone();
     private final ZookitExtension disk = ZookitExtension.standalone().onDisk();

@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seed is a story: told again, it is the same to the last detail. */
+@Tag("slow")
 class DeterminismTest {
     private static final int STEPS = 6_000;
 
-    @Tag("slow")
     @Test
     void aSeedRunsTheSameWayTwice() {
         for (long seed = 1; seed <= 12; seed++) {
@@ -33,7 +33,6 @@ class DeterminismTest {
         return lines.toString();
     }
 
-    @Tag("slow")
     @Test
     void theOrderOfHashTablesChangesNothing() {
         for (long seed = 1; seed <= 12; seed++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Who checks the checkers: every known mistake is found, and within few seeds. */
-@Tag("slow")
+@Tag("full")
 class MutantsTest {
     private static final int SEEDS_MAX = Boolean.getBoolean("zookit.sim.fresh") ? 2_000 : 400;
     /** With fresh seeds it is not known before whether they find anything. */

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each scenario passes on the production code and fails with its mutant, with every seed. */
+@Tag("slow")
 class ScriptedScenariosTest {
     @ParameterizedTest
     @EnumSource
@@ -19,7 +20,6 @@ class ScriptedScenariosTest {
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void failsWithItsMutant(ScriptedScenario scenario) {

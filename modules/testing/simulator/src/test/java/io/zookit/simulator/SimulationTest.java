@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Whole clusters under every fault there is; more of them with {@code -Pfull} and {@code -Psoak}. */
+/** Simulates ensembles under all kinds of faults. The test tier determines the number of seeds. */
 class SimulationTest {
     private static final int STEPS = 8_000;
     /** The number of seeds in the full test tier. Fewer seeds do not reach every rare event. */

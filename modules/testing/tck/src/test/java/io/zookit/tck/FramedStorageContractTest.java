@@ -4,8 +4,10 @@ import io.zookit.disk.RealDisk;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
+import org.junit.jupiter.api.Tag;
 
 /** The server's formats for a byte storage fulfill the storage contracts. */
+@Tag("slow")
 class FramedStorageContractTest extends ByteStorageContract {
     @Override
     protected ByteStorageProvider provider() {

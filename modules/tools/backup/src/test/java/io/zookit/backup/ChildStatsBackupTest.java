@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup has the same content whether or not the server can list children with their stats. */
+@Tag("slow")
 class ChildStatsBackupTest {
     private static final int EPHEMERALS = 200;
 

@@ -34,10 +34,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sequence counters, data versions, zxids, quota usage and node types after a restore. */
+@Tag("slow")
 class ContinuityTest {
     private static final RestoreOptions DEFAULTS = new RestoreOptions(null, null, true, false, 1_000);
     private static final RestoreOptions OVERWRITE = new RestoreOptions(null, null, true, true, 1_000);

@@ -14,9 +14,11 @@ import io.zookit.wire.Xid;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A session lives only on evidence that its client lives, and a slow client delays only itself. */
+@Tag("slow")
 class SlowGatewayClientsTest {
     private static final int MEGABYTE = 1_000_000;
     private static final int WRITES = 100;

@@ -34,10 +34,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tree reads give the same results with and without ClickHouse Keeper's list operation, and take fewer requests with it. */
+@Tag("slow")
 class TreeReadsTest {
     private static final Map<String, String> WITH_PLUGIN = Map.of();
     private static final Map<String, String> WITHOUT_PLUGIN = Map.of("protocol.keeper.enabled", "false");

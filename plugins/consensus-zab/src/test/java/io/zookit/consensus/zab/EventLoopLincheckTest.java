@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Checks across thread interleavings that every event runs once, and that cycles never overlap. A lost wakeup appears
  * as a deadlock. A semaphore replaces parking, because Lincheck lets every park return spuriously.
  */
-@Tag("slow")
+@Tag("full")
 class EventLoopLincheckTest {
     private static final int INTERLEAVINGS = 300;
 

@@ -15,11 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Listening for other servers. */
 @Timeout(60)
+@Tag("slow")
 class PortListenerTest {
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private final AtomicInteger accepted = new AtomicInteger();

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Crosses every file of every storage format with every kind of damage. */
-@Tag("slow")
+@Tag("full")
 class DamageSweepTest {
     /** Five records fill a log file. Each file but the third starts an epoch. */
     private static final List<Long> ZXIDS = Stream.of(Zxid.of(1, 1), Zxid.of(2, 1), Zxid.of(2, 6), Zxid.of(3, 1))

@@ -11,9 +11,11 @@ import io.zookit.tck.SimulatedDisk;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reader begins near its zxid, whatever has happened to the log, and misses nothing. */
+@Tag("slow")
 class LogIndexTest {
     private static final int MEGABYTE = 1 << 20;
     private static final int RECORD_BYTES = 10_000;

@@ -11,9 +11,11 @@ import io.zookit.tck.SimulatedDiskFixture;
 import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageFixture;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract, on a simulated disk. */
+@Tag("slow")
 final class SnapshotOnSimulatedDiskTest extends SnapshotStoreContract {
     private static final int MEGABYTES = 20;
 

@@ -28,11 +28,13 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mapdb.Serializer;
 import org.mapdb.SortedTableMap;
 
 /** The contract and the container of snapshot format 2. */
+@Tag("slow")
 final class BlockSnapshotTest extends SnapshotStoreContract {
     private static final Path FILE = Storages.snapshotFile(5);
 

@@ -14,9 +14,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bytes of the log that change after they were synced: the storage says where, and neither serves nor cuts them. */
+@Tag("slow")
 final class LogDamageTest {
     private static final int RECORDS = 12;
     private static final int RECORD_BYTES = 700;

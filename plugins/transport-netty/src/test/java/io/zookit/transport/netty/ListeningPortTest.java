@@ -14,9 +14,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When the port of before is let go of: each socket that listens is another one. */
+@Tag("slow")
 class ListeningPortTest {
     /** Of a network that is for documentation: no machine has it. */
     private static final String ABSENT = "192.0.2.1";

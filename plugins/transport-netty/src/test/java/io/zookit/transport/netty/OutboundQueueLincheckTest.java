@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks across thread interleavings the handoff of bytes from another thread to the event loop. */
-@Tag("slow")
+@Tag("full")
 class OutboundQueueLincheckTest {
     private static final int INTERLEAVINGS = 100;
 

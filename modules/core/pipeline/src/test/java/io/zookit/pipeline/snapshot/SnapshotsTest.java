@@ -55,6 +55,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the snapshot scheduler under sustained writes, in one thread and with a simulated clock. */
+@Tag("slow")
 class SnapshotsTest {
     private static final int ZNODES = 300_000;
     private static final int RECORD_BYTES = 170;
@@ -78,7 +79,6 @@ class SnapshotsTest {
     /** The most transactions that a crash would have had to replay. */
     private long longestReplay;
 
-    @Tag("slow")
     @Test
     void replayStaysWithinTheBudget() {
         write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), SET, RECORD_BYTES, 500, 7_000);
@@ -98,7 +98,6 @@ class SnapshotsTest {
         assertEquals(1, completed);
     }
 
-    @Tag("slow")
     @Test
     void everyOperationOfAMultiCountsTowardTheBudget() {
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
@@ -107,7 +106,6 @@ class SnapshotsTest {
         assertWithinBudget(100, 3_000);
     }
 
-    @Tag("slow")
     @Test
     void snapshotsFollowEachOtherIfSnapCountIsSmall() {
         // Three simulated seconds with 20,000 writes each.

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks across thread interleavings that cycles never overlap and that no announced work is left behind. */
-@Tag("slow")
+@Tag("full")
 public class StateExecutorLincheckTest {
     private final Queue<Runnable> fallback = new ConcurrentLinkedQueue<>();
     private final StateExecutor executor = new StateExecutor(this::cycle, fallback::add);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every story of three servers with a few deviations from the usual one; more of them with {@code -Psoak}. */
-@Tag("slow")
+@Tag("full")
 class ExplorerTest {
     private static final int STATES_MAX = Integer.getInteger("zookit.explore.states", 20_000);
     private static final Bounds BOUNDS = new Bounds(2, 2, 1, STATES_MAX);

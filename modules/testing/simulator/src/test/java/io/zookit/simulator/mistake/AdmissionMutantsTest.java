@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the {@link AdmissionRules}, and that each of them detects its mutants. {@code -Dzookit.admission.seeds} runs more seeds. */
-@Tag("slow")
+@Tag("full")
 class AdmissionMutantsTest {
     private static final int MUTANT_SEEDS_MAX = 50;
 

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Removes safeguards of the durable position, and verifies that {@link PositionRules} detects each. */
+@Tag("slow")
 class PositionMutantsTest {
     @Test
     void theProductionCodeViolatesNoRule() {

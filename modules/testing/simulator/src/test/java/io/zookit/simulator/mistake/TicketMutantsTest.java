@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Removes each safeguard of identity tickets, and verifies that {@link TicketRules} detects exactly that. */
+@Tag("slow")
 class TicketMutantsTest {
     @Test
     void theProductionCodeViolatesNoRule() {

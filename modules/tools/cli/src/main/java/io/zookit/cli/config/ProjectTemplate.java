@@ -74,7 +74,7 @@ final class ProjectTemplate {
         rename("(Example|Template) plugin: ", "");
         // Remove the format check. The new names can make lines too long, which would fail the check in a freshly
         // generated project.
-        rename("(?s)\\R *<!-- Keeps the code in one format.*?</build>\\R", "");
+        rename("(?s)\\R *<!-- Keeps the code in one format.*?</profiles>\\R", "");
         rename("\\.\\./\\.\\./modules/api/plugin-parent/pom\\.xml", PARENT_POM);
     }
 

@@ -42,11 +42,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The tools as they are typed, on data of both storages that keep files. */
+@Tag("slow")
 final class ToolsTest {
     private static final long SESSION = 0x1234;
     private static final int TRANSACTIONS = 120;

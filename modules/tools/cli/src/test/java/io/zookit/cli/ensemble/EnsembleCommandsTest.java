@@ -8,11 +8,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The help and the argument validation of the ensemble commands. No case opens a connection. */
+@Tag("slow")
 class EnsembleCommandsTest {
     private final StringWriter output = new StringWriter();
 

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools on a class path that lacks the module history. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class OmittedHistoryTest {
     private final URLClassLoader loader =
             new URLClassLoader(pathWithoutHistory(), ClassLoader.getPlatformClassLoader());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Checks across thread interleavings that the log thread receives every record in order. A lost wakeup appears as a
  * deadlock. A semaphore replaces parking, because Lincheck lets every park return spuriously.
  */
-@Tag("slow")
+@Tag("full")
 class LogQueueLincheckTest {
     private static final int INTERLEAVINGS = 300;
     private static final int SLOTS = 2;
