@@ -199,7 +199,7 @@ class ReloadIT {
                 Waiting.until(() -> !mayCreate(client), ensemble::text);
                 var create = own.create("/own", null, io.zookit.model.CreateMode.PERSISTENT);
                 var refused = assertThrows(ClientException.class, () -> io.zookit.client.Client.await(create));
-                assertEquals(ErrorCode.OPERATION_TIMEOUT, refused.code());
+                assertEquals(ErrorCode.API_ERROR, refused.code());
 
                 set(ensemble.member(2).configuration(), "limits.dataBytes=0");
                 set(ensemble.member(3).configuration(), "limits.dataBytes=0");

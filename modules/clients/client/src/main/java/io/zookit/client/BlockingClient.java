@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the requests of a {@link Client} as blocking calls. Each method throws a {@link ClientException} if its
- * request fails, and an {@link IllegalStateException} if it is called on the callback thread, where it would deadlock.
+ * request fails.
+ *
+ * <p>A call does not wait for the callback thread. It may therefore be made from a callback, or while holding a lock that
+ * a callback needs, and it may return before the watchers of an earlier change have run.
  */
 public final class BlockingClient {
     private static final int READ_RETRIES_MAX = 3;

@@ -20,6 +20,13 @@ final class Call<T> {
         T read(JuteReader body);
     }
 
+    /**
+     * The step that completes a request's future.
+     *
+     * @param direct whether it runs on the I/O thread instead of the callback thread
+     */
+    record Completion(boolean direct, Runnable step) {}
+
     /** The watch that a request sets. */
     record WatchRegistration(Watches.Kind kind, String path, Consumer<WatchEvent> watcher) {}
 
@@ -60,6 +67,9 @@ final class Call<T> {
 
     @Nullable
     WatchRemoval watchRemoval;
+
+    /** Whether the I/O thread completes the future. */
+    boolean direct;
 
     /** Whether the request is meaningful only on the current connection, and so is never resent. */
     boolean forThisConnection;
@@ -145,34 +155,34 @@ final class Call<T> {
     }
 
     /** Decodes the response and returns the callback that completes the future. */
-    Runnable answered(JuteReader reply) {
+    Completion answered(JuteReader reply) {
         T value;
         try {
             value = decoder.read(reply);
         } catch (ClientException refusal) {
             return failed(refusal);
         }
-        return () -> {
+        return new Completion(direct, () -> {
             bytesLimit.release(body.length);
             result.complete(value);
-        };
+        });
     }
 
     /**
      * Returns the callback that fails the future with the server's error code. Some codes leave the outcome of a write
-     * unknown. Despite its name, OPERATION_TIMEOUT does not: a server sends it only for a write that it refuses.
+     * unknown.
      */
-    Runnable refused(ErrorCode code) {
+    Completion refused(ErrorCode code) {
         boolean open =
                 switch (code) {
-                    case SYSTEM_ERROR, CONNECTION_LOSS, REQUEST_TIMEOUT -> !isRead();
+                    case SYSTEM_ERROR, CONNECTION_LOSS, OPERATION_TIMEOUT, REQUEST_TIMEOUT -> !isRead();
                     default -> false;
                 };
         return failed(code, open, ClientException.messageOf(code, path));
     }
 
     /** Returns the callback that fails the future. */
-    Runnable failed(ErrorCode code, boolean mayHaveHappened, String why) {
+    Completion failed(ErrorCode code, boolean mayHaveHappened, String why) {
         return failed(new ClientException(code, path, mayHaveHappened, overtaken, why));
     }
 
@@ -192,11 +202,11 @@ final class Call<T> {
         return new ClientException(failure.code(), failure.path(), false, failure.getMessage() + hint);
     }
 
-    private Runnable failed(ClientException cause) {
+    private Completion failed(ClientException cause) {
         ClientException failure = withChroot(cause);
-        return () -> {
+        return new Completion(direct, () -> {
             bytesLimit.release(body.length);
             result.completeExceptionally(failure);
-        };
+        });
     }
 }

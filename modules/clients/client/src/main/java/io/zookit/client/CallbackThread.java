@@ -6,7 +6,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * The single thread that runs watchers and the callbacks attached to response futures, in the order of the server's
  * messages. The I/O thread collects callbacks and hands them over in batches. If this thread falls behind, the I/O
  * thread stops reading until it has caught up (backpressure).
+ *
+ * <p>A callback may be waiting for a thread that in turn waits for input, in a blocking call or a recipe. The I/O thread
+ * then reads ahead, up to a higher limit.
  */
 final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackThread.class);
@@ -22,12 +27,17 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     /** The limit on bytes that have been read but not yet delivered. */
     private static final long BACKLOG_BYTES_MAX = 8 * 1024 * 1024;
 
+    /** The same limit while input is awaited. */
+    private static final long READ_AHEAD_BYTES_MAX = 64 * 1024 * 1024;
+
     private static final int CLOSE_TIMEOUT_SECONDS = 5;
 
     private final ExecutorService executor;
     private final AtomicLong behind = new AtomicLong();
     private volatile @Nullable Thread thread;
     private volatile Runnable caughtUp = () -> {};
+    private volatile BooleanSupplier inputAwaited = () -> false;
+    private final AtomicBoolean advanced = new AtomicBoolean();
     private List<Runnable> gathered = new ArrayList<>();
 
     CallbackThread(String name) {
@@ -39,7 +49,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
         });
     }
 
-    /** Sets the listener that is called when reading can resume. */
+    /** Sets the listener that is called when reading may be able to resume. */
     void onCaughtUp(Runnable listener) {
         caughtUp = listener;
     }
@@ -49,8 +59,25 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
         return Thread.currentThread() == thread;
     }
 
+    /** Sets the condition under which a blocking call or a recipe waits for input. */
+    void readAheadWhile(BooleanSupplier condition) {
+        inputAwaited = condition;
+    }
+
+    /** Returns whether the I/O thread must stop reading. */
     boolean isBehind() {
-        return behind.get() > BACKLOG_BYTES_MAX;
+        long bytes = behind.get();
+        return bytes > READ_AHEAD_BYTES_MAX || (bytes > BACKLOG_BYTES_MAX && !inputAwaited.getAsBoolean());
+    }
+
+    /** Returns whether input is awaited, and no callback has returned since the last call of this method. */
+    boolean mayBeDeadlocked() {
+        return !advanced.getAndSet(false) && inputAwaited.getAsBoolean();
+    }
+
+    @Override
+    public void direct(Runnable step) {
+        runAndLogFailure(step);
     }
 
     @Override
@@ -89,15 +116,23 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
 
     private void run(List<Runnable> steps, int bytes) {
         for (Runnable step : steps) {
-            try {
-                step.run();
-            } catch (RuntimeException | Error failure) {
-                LOG.error("A watcher or listener threw an exception", failure);
+            runAndLogFailure(step);
+            advanced.lazySet(true);
+            if (isCurrent()) {
+                // An interrupt that one callback leaves behind would fail the blocking calls of the next.
+                Thread.interrupted();
             }
         }
-        long before = behind.getAndAdd(-bytes);
-        if (before > BACKLOG_BYTES_MAX && before - bytes <= BACKLOG_BYTES_MAX) {
+        if (behind.getAndAdd(-bytes) > BACKLOG_BYTES_MAX) {
             caughtUp.run();
+        }
+    }
+
+    private static void runAndLogFailure(Runnable step) {
+        try {
+            step.run();
+        } catch (Throwable failure) {
+            LOG.error("A watcher or listener threw an exception", failure);
         }
     }
 

@@ -26,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A session with an ensemble. Thread-safe. Each method sends a request immediately and returns a future of its
- * response, which fails with a {@link ClientException}. Watchers and the callbacks attached to these futures run on one
- * callback thread in the order of the server's responses, so a watcher is notified of a change before any response
- * reflects it.
+ * response, which fails with a {@link ClientException}. One callback thread runs the watchers and completes these
+ * futures in the order of the server's responses, so a watcher is notified of a change before any future reflects it. A
+ * stage that is attached to a future that is already complete runs on the attaching thread, and a thread that waits for
+ * a future may run its stages too.
  *
- * <p>{@link #blocking} offers the same requests as blocking calls, and {@link #await} waits for one future.
+ * <p>{@link #blocking} offers the same requests as blocking calls, which do not depend on the callback thread.
  *
  * <p>After a connection loss the client reconnects to any server and restores the session with its watches and
  * credentials. A write whose response was lost fails, and {@link ClientException#mayHaveHappened} is true. A read whose
@@ -39,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * three connection losses.
  *
  * <p>Beyond 64 MiB of outstanding requests, further requests fail with {@link ErrorCode#THROTTLED_OP}. Beyond 8 MiB of
- * undelivered responses and events, the client stops reading until the callback thread catches up. A response above
- * 64 MiB closes the connection.
+ * undelivered responses and events, the client stops reading until the callback thread catches up. While a blocking
+ * call or a recipe waits for input, that limit is 64 MiB, and a callback that stays blocked at the limit makes the
+ * connection time out. A response above 64 MiB closes the connection.
  */
 public final class Client implements AutoCloseable {
     /** The version that matches every version. */
@@ -57,6 +59,8 @@ public final class Client implements AutoCloseable {
     private final StreamCalls streamCalls;
     private final ChangeStreams streams;
     private final StateListeners stateListeners;
+    private final Client blockingView;
+    private final Client directView;
 
     /** Creates a client for a session that a {@link SocketDriver} or a {@link SteppedClient} drives. */
     Client(
@@ -69,12 +73,32 @@ public final class Client implements AutoCloseable {
         this.session = session;
         this.stateListeners = stateListeners;
         this.environment = environment;
-        sender = new RequestSender(servers, session, environment, driver);
+        sender = new RequestSender(servers, session, environment, driver, Delivery.QUEUED);
         keeper = new KeeperCalls(sender, session.features());
         streamCalls = new StreamCalls(servers, sender);
         streams = new ChangeStreams(streamCalls);
         stateListeners.add(streams::state);
         session.onLoss(streams::lost);
+        blockingView = new Client(this, Delivery.BLOCKING, null);
+        directView = new Client(this, Delivery.DIRECT, blockingView);
+    }
+
+    /**
+     * Creates a view of a client's session.
+     *
+     * @param blockingView null to create that view itself, which only {@link BlockingClient} uses
+     */
+    private Client(Client base, Delivery delivery, @Nullable Client blockingView) {
+        servers = base.servers;
+        session = base.session;
+        environment = base.environment;
+        streamCalls = base.streamCalls;
+        streams = base.streams;
+        stateListeners = session.directListeners();
+        sender = base.sender.with(delivery);
+        keeper = new KeeperCalls(sender, session.features());
+        this.blockingView = blockingView == null ? this : blockingView;
+        directView = this;
     }
 
     /**
@@ -105,12 +129,11 @@ public final class Client implements AutoCloseable {
         ClientSession session = new ClientSession(options.withStateListener(listeners), servers, callbacks);
         session.allowKeeper();
         AddressSelector addresses = new AddressSelector(servers.servers(), lookup, random);
-        int timeout = (int) options.sessionTimeout().toMillis();
         try {
             SessionExecutor driver = new ThreadedExecutor(
-                    new SocketDriver(session, addresses, security, callbacks, random, timeout, RESPONSE_BYTES_MAX),
-                    callbacks);
+                    new SocketDriver(session, addresses, security, callbacks, random, RESPONSE_BYTES_MAX), callbacks);
             Client client = new Client(servers, session, listeners, new SystemEnvironment(), driver);
+            callbacks.readAheadWhile(client::isInputAwaited);
             tokenFile.ifPresent(file -> useTokens(file, session, driver, listeners));
             // Added last, so that change streams see a new state before the application does.
             listeners.add(options.stateListener());
@@ -138,7 +161,8 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Waits for a future and returns its result.
+     * Waits for a future and returns its result. A future completes after all earlier callbacks, so use
+     * {@link #blocking} while holding a lock that a callback needs.
      *
      * @throws ClientException if the request failed
      */
@@ -153,14 +177,34 @@ public final class Client implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             boolean read = response instanceof ResponseFuture<?> own && own.isRead();
-            throw new ClientException(
+            ClientException failure = new ClientException(
                     ErrorCode.CONNECTION_LOSS, "", !read, "Interrupted while waiting for a response.");
+            failure.initCause(interrupted);
+            throw failure;
         }
     }
 
     /** Returns a blocking view of this client. */
     public BlockingClient blocking() {
-        return new BlockingClient(this);
+        return new BlockingClient(blockingView);
+    }
+
+    /**
+     * Returns a view of this session for recipes, which must make progress while the application's callbacks are blocked.
+     * Its futures, watchers, state listeners and {@link #later} tasks run on the I/O thread, in order. <em>They must never
+     * block</em>, close the client or call application code. Change streams still use the callback thread.
+     *
+     * <p>Remove a watcher or listener through the view that added it. While this view has a pending request or a state
+     * listener, the client reads ahead of a slow callback thread.
+     */
+    public Client direct() {
+        return directView;
+    }
+
+    private boolean isInputAwaited() {
+        return blockingView.sender.hasPendingRequests()
+                || directView.sender.hasPendingRequests()
+                || !session.directListeners().isEmpty();
     }
 
     /** Returns the current session state. */
@@ -405,7 +449,7 @@ public final class Client implements AutoCloseable {
         Watches.Kind kind = mode == WatchMode.PERSISTENT ? Watches.Kind.PERSISTENT : Watches.Kind.PERSISTENT_RECURSIVE;
         Call<String> call =
                 sender.call(OpCode.ADD_WATCH, path, RequestEncoder.pathAndInt(name, mode.code()), response -> path);
-        call.watching = new Call.WatchRegistration(kind, name, watcher);
+        call.watching = new Call.WatchRegistration(kind, name, sender.registered(watcher));
         return sender.send(call);
     }
 
@@ -465,7 +509,7 @@ public final class Client implements AutoCloseable {
      */
     public void unwatch(String path, Consumer<WatchEvent> watcher) {
         sender.toServer(path);
-        streamCalls.unwatch(path, WatchType.ANY, watcher);
+        streamCalls.unwatch(path, WatchType.ANY, sender.registered(watcher));
     }
 
     /** Reads the data of several znodes atomically ({@code multiRead}). */

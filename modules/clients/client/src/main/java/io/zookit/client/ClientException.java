@@ -32,7 +32,7 @@ public final class ClientException extends RuntimeException {
     static String messageOf(ErrorCode code, String path) {
         return code
                 + (path.isEmpty() ? "" : ": " + path)
-                + (code == ErrorCode.OPERATION_TIMEOUT
+                + (code == ErrorCode.API_ERROR
                         ? ": the server refused the write because of its data limit, or a lack of disk space or memory."
                         : "");
     }

@@ -32,6 +32,20 @@ final class ClientSession {
         /** Runs a step on the callback thread, after all earlier ones. */
         void later(Runnable step);
 
+        /** Runs a step that never blocks on the session's own thread. The default suits a session with only one thread. */
+        default void direct(Runnable step) {
+            later(step);
+        }
+
+        /** Completes a request on the thread that its caller has selected. */
+        default void complete(Call.Completion completion) {
+            if (completion.direct()) {
+                direct(completion.step());
+            } else {
+                later(completion.step());
+            }
+        }
+
         /** Logs a warning. */
         void warn(String problem);
     }
@@ -86,8 +100,8 @@ final class ClientSession {
         this.timers = new SessionTimers(wantedTimeout);
         this.heartbeats = new Heartbeats(frames, timers);
         this.watchers = new WatcherDispatcher(servers, callbacks);
-        this.exchange = new RequestDispatcher(
-                watchers, sessionCredentials, frames, heartbeats, timers, stateHolder, callbacks, wantedTimeout);
+        this.exchange =
+                new RequestDispatcher(watchers, sessionCredentials, frames, heartbeats, timers, stateHolder, callbacks);
     }
 
     /** Validates the timeout. With zero, every request would time out before the client has connected. */
@@ -125,6 +139,16 @@ final class ClientSession {
     /** Thread-safe. */
     SessionState state() {
         return stateHolder.state();
+    }
+
+    /** Returns the state listeners that run on the I/O thread. Thread-safe. */
+    StateListeners directListeners() {
+        return stateHolder.directListeners();
+    }
+
+    /** See {@link SessionTimers#timeoutMillis}. */
+    int timeoutMillis() {
+        return timers.timeoutMillis();
     }
 
     /** Whether the session is connected to a quorum and its lease is valid. Thread-safe. */
@@ -166,7 +190,7 @@ final class ClientSession {
             stateHolder.fail(call, false);
             return;
         }
-        call.connectionDeadline = now + wantedTimeout;
+        call.connectionDeadline = now + timers.timeoutMillis();
         credentials.add(scheme, secret, call);
         if (link == Link.UP) {
             frames.write(Xid.AUTH, OpCode.AUTH, credentials.sendLast());
@@ -298,7 +322,8 @@ final class ClientSession {
             case Xid.NOTIFICATION -> watchers.event(zxid, frame);
             case Xid.AUTH -> handleAuthResponse(zxid, error);
             default -> {
-                if (exchange.answered(xid, zxid, codeOf(error), frame, now)) {
+                ErrorCode code = keeper.isTimeout(error) ? ErrorCode.OPERATION_TIMEOUT : codeOf(error);
+                if (exchange.answered(xid, zxid, code, frame, now)) {
                     end(SessionState.CLOSED);
                 }
             }
@@ -325,7 +350,7 @@ final class ClientSession {
             List<Call<?>> timedOut = exchange.takeTimedOut(now);
             timedOut.addAll(credentials.takeTimedOut(now));
             for (Call<?> call : timedOut) {
-                callbacks.later(call.failed(ErrorCode.CONNECTION_LOSS, false, connectFailures.text(servers)));
+                callbacks.complete(call.failed(ErrorCode.CONNECTION_LOSS, false, connectFailures.text(servers)));
             }
             if (sessionCredentials.isKnownToAll() && now >= timers.expiryDeadline()) {
                 end(SessionState.EXPIRED);
@@ -412,9 +437,9 @@ final class ClientSession {
             refuse("the server rejected the credentials");
             return;
         }
-        Runnable answer = credentials.accepted(renewalKey);
-        if (answer != null) {
-            callbacks.later(answer);
+        Call.Completion completion = credentials.accepted(renewalKey);
+        if (completion != null) {
+            callbacks.complete(completion);
         }
     }
 
@@ -432,12 +457,12 @@ final class ClientSession {
     }
 
     /**
-     * Converts an error number. A Zookit leader refuses a write at its data limit with API_ERROR. A Zookit member sends
-     * this client OPERATION_TIMEOUT instead, but an Apache ZooKeeper member passes the leader's code on.
+     * Converts an error number. A refused write becomes API_ERROR, as for every other client library. Zookit servers
+     * send it to this client as OPERATION_TIMEOUT, which releases up to 1.1.0 expect.
      */
     static ErrorCode codeOf(int number) {
-        if (number == ErrorCode.API_ERROR.code()) {
-            return ErrorCode.OPERATION_TIMEOUT;
+        if (number == ErrorCode.OPERATION_TIMEOUT.code()) {
+            return ErrorCode.API_ERROR;
         }
         for (ErrorCode code : ErrorCode.values()) {
             if (code.code() == number) {

@@ -71,8 +71,7 @@ final class Credentials {
      *
      * @param renewalKey the zxid field of the response
      */
-    @Nullable
-    Runnable accepted(long renewalKey) {
+    Call.@Nullable Completion accepted(long renewalKey) {
         Entry judged = unacknowledged.poll();
         if (judged == null || judged.isToken()) {
             return null;

@@ -48,6 +48,11 @@ final class KeeperProtocol {
     private int attempts;
     private boolean plain;
 
+    /** Returns whether an error number is a real timeout. Only Keeper uses OPERATION_TIMEOUT in that sense. */
+    boolean isTimeout(int error) {
+        return peer == Peer.KEEPER && error == ErrorCode.OPERATION_TIMEOUT.code();
+    }
+
     /** Enables the fallback. */
     void allow() {
         peer = Peer.UNKNOWN;

@@ -31,6 +31,10 @@ final class OutstandingBytesLimit {
         return false;
     }
 
+    boolean hasPendingRequests() {
+        return taken.get() > 0;
+    }
+
     void release(int bodyBytes) {
         taken.addAndGet(-(bodyBytes + OTHER_BYTES));
     }

@@ -27,7 +27,6 @@ final class RequestDispatcher {
     private final SessionTimers timers;
     private final SessionStateHolder stateHolder;
     private final ClientSession.Callbacks callbacks;
-    private final int connectionWaitMillis;
     private boolean open;
     /**
      * False once a server turns out not to support {@code removeWatches}. Apache ZooKeeper before 3.5 closes the
@@ -37,7 +36,6 @@ final class RequestDispatcher {
 
     /**
      * @param sessionCredentials provides the capabilities of the connected server
-     * @param connectionWaitMillis how long a request waits for a connection
      */
     RequestDispatcher(
             WatcherDispatcher watchers,
@@ -46,8 +44,7 @@ final class RequestDispatcher {
             Heartbeats heartbeats,
             SessionTimers timers,
             SessionStateHolder stateHolder,
-            ClientSession.Callbacks callbacks,
-            int connectionWaitMillis) {
+            ClientSession.Callbacks callbacks) {
         this.watchers = watchers;
         this.sessionCredentials = sessionCredentials;
         this.frames = frames;
@@ -55,7 +52,6 @@ final class RequestDispatcher {
         this.timers = timers;
         this.stateHolder = stateHolder;
         this.callbacks = callbacks;
-        this.connectionWaitMillis = connectionWaitMillis;
     }
 
     KeeperFeatures features() {
@@ -67,7 +63,7 @@ final class RequestDispatcher {
         if (call.watchRemoval != null && completeLocally(call, call.watchRemoval)) {
             return;
         }
-        call.connectionDeadline = now + connectionWaitMillis;
+        call.connectionDeadline = now + timers.timeoutMillis();
         if (open && !heartbeats.isProbing()) {
             send(call, now);
         } else {
@@ -78,21 +74,21 @@ final class RequestDispatcher {
     /** Completes a watch removal locally if it needs no server, and returns whether it did. */
     private boolean completeLocally(Call<?> call, Call.WatchRemoval watchRemoval) {
         if (!watchers.hasWatchers(watchRemoval.type(), watchRemoval.path())) {
-            callbacks.later(call.refused(ErrorCode.NO_WATCHER));
+            callbacks.complete(call.refused(ErrorCode.NO_WATCHER));
             return true;
         }
         if (open || !watchRemoval.evenAlone()) {
             return false;
         }
         watchers.remove(watchRemoval);
-        callbacks.later(call.answered(JuteReader.of(new byte[0])));
+        callbacks.complete(call.answered(JuteReader.of(new byte[0])));
         return true;
     }
 
     private void send(Call<?> call, long now) {
         if ((call.number == ChangesRequest.NUMBER && !sessionCredentials.supportsChanges())
                 || !features.include(call.requiredFeatures)) {
-            callbacks.later(call.refused(ErrorCode.UNIMPLEMENTED));
+            callbacks.complete(call.refused(ErrorCode.UNIMPLEMENTED));
             return;
         }
         calls.send(call);
@@ -152,7 +148,7 @@ final class RequestDispatcher {
         } else if (WatcherDispatcher.isSet(call, code)) {
             removeWatch(call.watcherRemoval, now);
         }
-        callbacks.later(code == ErrorCode.OK ? read(call, body) : call.refused(code));
+        callbacks.complete(code == ErrorCode.OK ? read(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
             // removeWatches and createContainer were introduced in the same ZooKeeper version, so a server that lacks
             // either one does not support removeWatches.
@@ -163,11 +159,11 @@ final class RequestDispatcher {
     }
 
     /** Decodes a response. A malformed one fails its call, and the rethrown exception closes the connection. */
-    private Runnable read(Call<?> call, JuteReader body) {
+    private Call.Completion read(Call<?> call, JuteReader body) {
         try {
             return call.answered(body);
         } catch (WireFormatException | IllegalArgumentException unreadable) {
-            callbacks.later(call.failed(
+            callbacks.complete(call.failed(
                     ErrorCode.MARSHALLING_ERROR, !call.isRepeatable(), "Cannot decode the response: " + unreadable));
             throw unreadable;
         }
@@ -198,11 +194,11 @@ final class RequestDispatcher {
         open = false;
         features.reset();
         boolean closed = false;
-        for (Call<?> call : calls.lose(now + connectionWaitMillis)) {
+        for (Call<?> call : calls.lose(now + timers.timeoutMillis())) {
             if (call.operation == OpCode.CLOSE_SESSION) {
                 closed = true;
             } else {
-                callbacks.later(call.failed(
+                callbacks.complete(call.failed(
                         ErrorCode.CONNECTION_LOSS,
                         !call.isRepeatable(),
                         "The connection was lost before the response arrived: " + why));

@@ -22,13 +22,34 @@ final class RequestSender implements StreamCalls.SessionThreads {
     private final ClientSession session;
     private final ClientEnvironment environment;
     private final SessionExecutor driver;
+    private final Delivery delivery;
     private final OutstandingBytesLimit bytesLimit = new OutstandingBytesLimit(WAITING_BYTES_MAX);
 
-    RequestSender(ServerList servers, ClientSession session, ClientEnvironment environment, SessionExecutor driver) {
+    RequestSender(
+            ServerList servers,
+            ClientSession session,
+            ClientEnvironment environment,
+            SessionExecutor driver,
+            Delivery delivery) {
         this.servers = servers;
         this.session = session;
         this.environment = environment;
         this.driver = driver;
+        this.delivery = delivery;
+    }
+
+    /** Returns a sender for the same session. It has its own size limit, which undelivered responses of this one cannot use up. */
+    RequestSender with(Delivery other) {
+        return new RequestSender(servers, session, environment, driver, other);
+    }
+
+    boolean hasPendingRequests() {
+        return bytesLimit.hasPendingRequests();
+    }
+
+    /** Returns the form in which the session stores a watcher. */
+    Consumer<WatchEvent> registered(Consumer<WatchEvent> watcher) {
+        return delivery == Delivery.DIRECT ? new DirectWatcher(watcher) : watcher;
     }
 
     <T> CompletableFuture<T> send(OpCode operation, String path, byte[] body, Call.Decoder<T> decoder) {
@@ -39,6 +60,7 @@ final class RequestSender implements StreamCalls.SessionThreads {
         ResponseFuture<T> response = newFuture(Call.isRead(operation));
         Call<T> call = new Call<>(operation, path, body, decoder, response, bytesLimit);
         call.chroot = servers.chroot();
+        call.direct = delivery != Delivery.QUEUED;
         return call;
     }
 
@@ -54,7 +76,7 @@ final class RequestSender implements StreamCalls.SessionThreads {
             @Nullable Consumer<WatchEvent> watcher) {
         String name = toServer(path);
         Call<T> call = call(operation, path, RequestEncoder.pathAndWatch(name, watcher != null), decoder);
-        call.watching = watcher == null ? null : new Call.WatchRegistration(kind, name, watcher);
+        call.watching = watcher == null ? null : new Call.WatchRegistration(kind, name, registered(watcher));
         return send(call);
     }
 
@@ -109,7 +131,8 @@ final class RequestSender implements StreamCalls.SessionThreads {
     }
 
     <T> ResponseFuture<T> newFuture(boolean read) {
-        return new ResponseFuture<>(driver::isCallbackThread, read);
+        return new ResponseFuture<>(
+                () -> driver.isIoThread() || (delivery == Delivery.QUEUED && driver.isCallbackThread()), read);
     }
 
     CompletableFuture<Boolean> authenticate(String scheme, byte[] secret) {
@@ -133,6 +156,10 @@ final class RequestSender implements StreamCalls.SessionThreads {
 
     @Override
     public void later(Runnable step) {
-        driver.later(step);
+        if (delivery == Delivery.QUEUED) {
+            driver.later(step);
+        } else {
+            driver.direct(step);
+        }
     }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * The future of a response. Blocking on it from the callback thread would deadlock, so such a call throws instead.
+ * The future of a response. Blocking on it from a thread that delivers it would deadlock, so such a call throws instead.
  *
  * @param <T> the type of the result
  */
@@ -16,7 +16,7 @@ final class ResponseFuture<T> extends CompletableFuture<T> {
     private final boolean read;
 
     /**
-     * @param delivers returns whether the current thread is the callback thread, which completes this future
+     * @param delivers returns whether the current thread is needed to complete this future
      * @param read whether the request is known to change nothing
      */
     ResponseFuture(BooleanSupplier delivers, boolean read) {
@@ -55,8 +55,8 @@ final class ResponseFuture<T> extends CompletableFuture<T> {
     private void checkThread() {
         if (!isDone() && delivers.getAsBoolean()) {
             throw new IllegalStateException(
-                    "A watcher or completion stage is blocking on a response on the callback thread, which would"
-                            + " deadlock. Use thenCompose or thenAccept, or wait on another thread.");
+                    "A callback is waiting for a future that its own thread has to complete, which would deadlock."
+                            + " Use thenCompose or thenAccept, or Client.blocking() on the callback thread.");
         }
     }
 }

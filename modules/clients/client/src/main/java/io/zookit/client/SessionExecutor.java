@@ -17,6 +17,12 @@ interface SessionExecutor {
     /** Returns whether the calling thread is the callback thread. */
     boolean isCallbackThread();
 
+    /** Like {@link #execute}, for a task that may throw. */
+    void direct(Runnable task);
+
+    /** Returns whether the calling thread is the I/O thread. */
+    boolean isIoThread();
+
     /** Waits for the threads to end after the session was closed. */
     void awaitTermination(long timeoutMillis);
 }

@@ -21,14 +21,16 @@ import org.slf4j.LoggerFactory;
 /** Puts a {@link SessionRelay} between a session and its sockets, so that the session sees a series of them as one connection. */
 final class SessionMover implements RelayEffects<Endpoint> {
     private static final Logger LOG = LoggerFactory.getLogger(SessionMover.class);
-    private static final RelayOptions OPTIONS =
-            new RelayOptions(RelayConnect.DEFAULT_HEARTBEAT_MILLIS, 2_500, Long.MAX_VALUE);
+    /** The shortest silence that tolerates a late heartbeat. */
+    private static final int SILENCE_MILLIS_MIN = RelayConnect.DEFAULT_HEARTBEAT_MILLIS * 3 / 2;
+
+    private static final int SILENCE_MILLIS_MAX = 2_500;
 
     private final ClientSession session;
     private final AddressSelector addresses;
     private final Function<Endpoint, ServerChannel> channels;
     private final Consumer<String> onClose;
-    private final SessionRelay<Endpoint> relay = new SessionRelay<>(OPTIONS, this, null);
+    private final SessionRelay<Endpoint> relay;
     private @Nullable ServerChannel member;
     private @Nullable ServerChannel candidate;
 
@@ -41,6 +43,7 @@ final class SessionMover implements RelayEffects<Endpoint> {
     SessionMover(
             ClientSession session,
             ServerChannel first,
+            ByteBuffer firstFrame,
             AddressSelector addresses,
             Function<Endpoint, ServerChannel> channels,
             Consumer<String> onClose) {
@@ -49,7 +52,21 @@ final class SessionMover implements RelayEffects<Endpoint> {
         this.channels = channels;
         this.onClose = onClose;
         candidate = first;
+        int silenceMillis = silenceMillis(firstFrame, session.timeoutMillis());
+        relay = new SessionRelay<>(
+                new RelayOptions(RelayConnect.DEFAULT_HEARTBEAT_MILLIS, silenceMillis, Long.MAX_VALUE), this, null);
         relay.adopt(session.connectRequest(), first.endpoint(), SocketDriver.now());
+    }
+
+    /**
+     * Returns the silence after which to move: half of the granted timeout, so that the move precedes the read timeout.
+     *
+     * @param firstFrame a connect response, or a refusal notice, which has a negative xid and grants no timeout
+     */
+    static int silenceMillis(ByteBuffer firstFrame, int knownTimeoutMillis) {
+        JuteReader frame = new JuteReader(firstFrame.duplicate());
+        int timeoutMillis = frame.readInt() < 0 ? knownTimeoutMillis : frame.readInt();
+        return Math.max(SILENCE_MILLIS_MIN, Math.min(SILENCE_MILLIS_MAX, timeoutMillis / 2));
     }
 
     @Nullable

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 final class SessionStateHolder {
     private final ClientSession.Callbacks callbacks;
     private final Consumer<SessionState> listener;
+    private final StateListeners directListeners = new StateListeners();
     private volatile SessionState state = SessionState.CONNECTING;
     /** The reason why authentication failed. */
     private String refusal = "";
@@ -22,6 +23,10 @@ final class SessionStateHolder {
         return state;
     }
 
+    StateListeners directListeners() {
+        return directListeners;
+    }
+
     boolean isOver() {
         return state.isFinal();
     }
@@ -30,6 +35,7 @@ final class SessionStateHolder {
         if (next != state) {
             state = next;
             callbacks.later(() -> listener.accept(next));
+            callbacks.direct(() -> directListeners.accept(next));
         }
     }
 
@@ -45,7 +51,7 @@ final class SessionStateHolder {
      */
     void fail(Call<?> call, boolean mayHaveHappened) {
         boolean isRefused = state == SessionState.AUTH_FAILED;
-        callbacks.later(call.failed(
+        callbacks.complete(call.failed(
                 isRefused ? ErrorCode.AUTH_FAILED : ErrorCode.SESSION_EXPIRED,
                 mayHaveHappened,
                 "The session has ended: " + state + (isRefused ? ", " + refusal : "")));

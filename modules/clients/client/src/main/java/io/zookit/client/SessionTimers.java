@@ -41,6 +41,11 @@ final class SessionTimers {
         shortestGranted = Math.min(shortestGranted, millis);
     }
 
+    /** Returns the granted session timeout, or the requested one until a server has granted one. */
+    int timeoutMillis() {
+        return timeout;
+    }
+
     /** Starts the read timeout of a new connection. */
     void connected(long now) {
         lastActivity = now;

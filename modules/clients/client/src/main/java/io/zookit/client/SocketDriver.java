@@ -32,6 +32,8 @@ final class SocketDriver implements Runnable {
     private static final int ROUND_PAUSE_MILLIS_MAX = 800;
     /** The minimum connect timeout per address. */
     private static final int CONNECT_TIMEOUT_MILLIS_MIN = 1_000;
+    /** Below this granted timeout, the backoff and the minimum connect timeout shrink in proportion. */
+    private static final int SHORT_SESSION_MILLIS = 4_000;
     /** After a connection that lasted this long, the client reconnects without a backoff. */
     private static final int STABLE_CONNECTION_MILLIS = 1_000;
 
@@ -40,7 +42,6 @@ final class SocketDriver implements Runnable {
     private final ClientSecurity security;
     private final CallbackThread callbacks;
     private final Random random;
-    private final int timeout;
     private final int responseBytesMax;
     private final Selector selector;
     private final WritableServerProbe writableProbe;
@@ -66,8 +67,6 @@ final class SocketDriver implements Runnable {
 
     /**
      * @param security the TLS and SASL configuration
-     * @param timeout the session timeout in milliseconds; the connect timeout is this value divided by the number of
-     *     addresses
      * @param responseBytesMax the maximum response size
      */
     SocketDriver(
@@ -76,7 +75,6 @@ final class SocketDriver implements Runnable {
             ClientSecurity security,
             CallbackThread callbacks,
             Random random,
-            int timeout,
             int responseBytesMax)
             throws IOException {
         this.session = session;
@@ -84,7 +82,6 @@ final class SocketDriver implements Runnable {
         this.security = security;
         this.callbacks = callbacks;
         this.random = random;
-        this.timeout = timeout;
         this.responseBytesMax = responseBytesMax;
         this.selector = Selector.open();
         this.writableProbe = new WritableServerProbe(selector, addresses, security);
@@ -95,12 +92,22 @@ final class SocketDriver implements Runnable {
     void execute(Runnable task) {
         tasks.add(task);
         if (over) {
-            // The I/O thread and the session have ended. Run the task here, so that its request fails.
-            runTasks();
-            callbacks.dispatch(0);
+            runTasksAfterEnd();
         } else if (!awake.getAndSet(true)) {
             selector.wakeup();
         }
+    }
+
+    /** Runs the tasks in place of the ended I/O thread, so that their requests fail. They still run one at a time. */
+    private void runTasksAfterEnd() {
+        if (Thread.holdsLock(tasks)) {
+            // A task has added another one, which the enclosing call runs next.
+            return;
+        }
+        synchronized (tasks) {
+            runTasks();
+        }
+        callbacks.dispatch(0);
     }
 
     static long now() {
@@ -122,8 +129,7 @@ final class SocketDriver implements Runnable {
             writableProbe.stop();
             close("the session has ended");
             over = true;
-            runTasks();
-            callbacks.dispatch(0);
+            runTasksAfterEnd();
         }
     }
 
@@ -148,14 +154,19 @@ final class SocketDriver implements Runnable {
     }
 
     private void checkTimeouts(long now) {
-        if (callbacks.isBehind()) {
+        // In a deadlock the timeouts keep running, so that the waiting call fails instead of hanging.
+        if (callbacks.isBehind() && !callbacks.mayBeDeadlocked()) {
             session.readingSuspended(now);
         }
         if (mover != null) {
             mover.tick(callbacks.isBehind(), now);
         }
         String gone = session.tick(now);
-        if (gone != null) {
+        if (gone != null && callbacks.isBehind() && !session.state().isFinal()) {
+            LOG.warn(
+                    "A watcher or listener is blocked and the callback queue is full. Disconnecting from {}", endpoint);
+            close("a watcher or listener is blocked and the callback queue is full");
+        } else if (gone != null) {
             close(gone);
         } else if (isConnecting() && !session.isServed() && now > connectDeadline) {
             close("timed out waiting for a response");
@@ -203,7 +214,8 @@ final class SocketDriver implements Runnable {
     private void connect(long now) {
         try {
             ServerChannel next = newChannel(addresses.next());
-            connectDeadline = now + Math.max(CONNECT_TIMEOUT_MILLIS_MIN, timeout / addresses.count());
+            connectDeadline =
+                    now + Math.max(scaled(CONNECT_TIMEOUT_MILLIS_MIN), session.timeoutMillis() / addresses.count());
             channel = next;
             open(next);
         } catch (UnknownHostException failure) {
@@ -293,7 +305,7 @@ final class SocketDriver implements Runnable {
             for (ByteBuffer frame = from.nextFrame(); frame != null && from.isEstablished(); frame = from.nextFrame()) {
                 bytes += frame.remaining();
                 if (mover == null && session.startsRelay(frame)) {
-                    mover = new SessionMover(session, from, addresses, this::newChannel, this::close);
+                    mover = new SessionMover(session, from, frame, addresses, this::newChannel, this::close);
                     channel = null;
                 }
                 if (mover == null) {
@@ -375,7 +387,14 @@ final class SocketDriver implements Runnable {
     private void pause() {
         connectAt = now();
         if (addresses.isRoundOver()) {
-            connectAt += ROUND_PAUSE_MILLIS_MIN + random.nextInt(ROUND_PAUSE_MILLIS_MAX - ROUND_PAUSE_MILLIS_MIN);
+            connectAt +=
+                    scaled(ROUND_PAUSE_MILLIS_MIN + random.nextInt(ROUND_PAUSE_MILLIS_MAX - ROUND_PAUSE_MILLIS_MIN));
         }
+    }
+
+    /** Shortens a delay that would use up too much of a short session timeout. */
+    private int scaled(int millis) {
+        boolean isShort = session.sessionId() != 0 && session.timeoutMillis() < SHORT_SESSION_MILLIS;
+        return isShort ? millis * session.timeoutMillis() / SHORT_SESSION_MILLIS : millis;
     }
 }

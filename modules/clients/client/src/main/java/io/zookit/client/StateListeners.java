@@ -25,12 +25,17 @@ final class StateListeners implements Consumer<SessionState> {
         listeners.remove(listener);
     }
 
+    /** Thread-safe. */
+    boolean isEmpty() {
+        return listeners.isEmpty();
+    }
+
     @Override
     public void accept(SessionState state) {
         for (Consumer<SessionState> listener : listeners) {
             try {
                 listener.accept(state);
-            } catch (RuntimeException | Error failure) {
+            } catch (Throwable failure) {
                 LOG.error("A state listener threw an exception for the session state {}", state, failure);
             }
         }

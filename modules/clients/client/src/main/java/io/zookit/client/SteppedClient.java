@@ -96,6 +96,16 @@ public final class SteppedClient {
             }
 
             @Override
+            public void direct(Runnable task) {
+                later(task);
+            }
+
+            @Override
+            public boolean isIoThread() {
+                return delivering;
+            }
+
+            @Override
             public void awaitTermination(long timeoutMillis) {
                 // There is nothing to wait for, because a stepped client has no threads.
             }

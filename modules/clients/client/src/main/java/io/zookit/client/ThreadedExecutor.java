@@ -34,6 +34,16 @@ final class ThreadedExecutor implements SessionExecutor {
     }
 
     @Override
+    public void direct(Runnable task) {
+        driver.execute(() -> callbacks.direct(task));
+    }
+
+    @Override
+    public boolean isIoThread() {
+        return Thread.currentThread() == thread;
+    }
+
+    @Override
     public void awaitTermination(long timeoutMillis) {
         try {
             thread.join(timeoutMillis);

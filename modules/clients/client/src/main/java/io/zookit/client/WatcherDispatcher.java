@@ -75,6 +75,12 @@ final class WatcherDispatcher {
 
     private void dispatch(Set<Consumer<WatchEvent>> watchers, WatchEvent.Type type, String path, long zxid) {
         WatchEvent event = new WatchEvent(type, servers.toClient(path), zxid);
-        watchers.forEach(watcher -> callbacks.later(() -> watcher.accept(event)));
+        for (Consumer<WatchEvent> watcher : watchers) {
+            if (watcher instanceof DirectWatcher) {
+                callbacks.direct(() -> watcher.accept(event));
+            } else {
+                callbacks.later(() -> watcher.accept(event));
+            }
+        }
     }
 }

@@ -146,13 +146,13 @@ class ConnectingTest {
     }
 
     @Test
-    void blockingOnTheCallbackThreadIsRejected() throws Exception {
+    void waitingForAFutureOnTheCallbackThreadIsRejected() throws Exception {
         try (GreetingServer server = GreetingServer.startReadOnly();
                 Client client = Client.connect(options(server.name()).withReadOnly(true))) {
             CompletableFuture<Object> outcome = new CompletableFuture<>();
             client.later(() -> {
                 try {
-                    outcome.complete(client.blocking().get("/a"));
+                    outcome.complete(Client.await(client.get("/a", null)));
                 } catch (IllegalStateException thrown) {
                     outcome.complete(thrown.getMessage());
                 }

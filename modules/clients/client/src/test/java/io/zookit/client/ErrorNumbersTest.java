@@ -7,8 +7,9 @@ import org.junit.jupiter.api.Test;
 
 class ErrorNumbersTest {
     @Test
-    void aRefusalThatAnApacheMemberPassesOnIsAnOperationTimeout() {
-        assertEquals(ErrorCode.OPERATION_TIMEOUT, ClientSession.codeOf(-100));
+    void aRefusalIsAnApiErrorUnderBothOfItsNumbers() {
+        assertEquals(ErrorCode.API_ERROR, ClientSession.codeOf(-100));
+        assertEquals(ErrorCode.API_ERROR, ClientSession.codeOf(-7));
     }
 
     @Test

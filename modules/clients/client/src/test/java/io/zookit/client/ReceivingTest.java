@@ -48,7 +48,6 @@ class ReceivingTest {
                     ClientSecurity.of(Map.of()),
                     callbacks,
                     new Random(1),
-                    30_000,
                     2 * LONG_BODY.length);
             Thread thread = new Thread(driver, "test driver");
             thread.start();

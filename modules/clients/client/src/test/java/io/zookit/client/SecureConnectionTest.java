@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("slow")
 class SecureConnectionTest {
-    private static final int CONNECT_PATIENCE = 100;
+    private static final int TIMEOUT_MILLIS = 6_000;
 
     private final X509Bundle authority = authority("authority");
     private final Path trusted;
@@ -164,14 +164,14 @@ class SecureConnectionTest {
             ServerList servers = new ServerList(
                     List.of(new Server("127.0.0.1", silent.getLocalPort()), new Server("127.0.0.1", port)), "");
             CallbackThread callbacks = new CallbackThread("test");
-            ClientSession session = new ClientSession(ClientOptions.of("any"), servers, callbacks);
+            ClientSession session = new ClientSession(
+                    ClientOptions.of("any").withSessionTimeout(Duration.ofMillis(TIMEOUT_MILLIS)), servers, callbacks);
             SocketDriver driver = new SocketDriver(
                     session,
                     new AddressSelector(servers.servers(), InetAddress::getAllByName, new Random(1)),
                     ClientSecurity.of(properties(trusted)),
                     callbacks,
                     new Random(1),
-                    CONNECT_PATIENCE,
                     1 << 20);
             Thread thread = new Thread(driver);
             thread.start();
@@ -194,7 +194,9 @@ class SecureConnectionTest {
     void invalidTlsPropertiesFailImmediately() throws IOException {
         IllegalArgumentException missing = assertThrows(
                 IllegalArgumentException.class,
-                () -> Client.connect(ClientOptions.of("any").withProperties(properties(Path.of("/none.pem")))));
+                () -> Client.connect(ClientOptions.of("any")
+                        .withSessionTimeout(Duration.ofMillis(TIMEOUT_MILLIS))
+                        .withProperties(properties(Path.of("/none.pem")))));
         assertEquals(
                 "zookeeper.ssl.trustStore.location=/none.pem: there is no file /none.pem. Correct the path.",
                 missing.getMessage());

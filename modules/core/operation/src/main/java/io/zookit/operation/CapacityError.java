@@ -14,7 +14,7 @@ public final class CapacityError {
     /** The code that a server uses unless it is configured otherwise. */
     public static final ErrorCode DEFAULT = ErrorCode.API_ERROR;
 
-    /** The code that Zookit's client always receives, because its recipes and applications retry that code. */
+    /** The code that Zookit's client always receives, because its releases up to 1.1.0 retry that code. */
     public static final ErrorCode RETRIED = ErrorCode.OPERATION_TIMEOUT;
 
     private CapacityError() {}

@@ -42,7 +42,7 @@ final class ErrorMessages {
     /** Returns the cause of a failure whose code does not show it. */
     private static String reason(ClientException failure) {
         return switch (failure.code()) {
-            case CONNECTION_LOSS, AUTH_FAILED, OPERATION_TIMEOUT -> "\n" + failure.getMessage();
+            case CONNECTION_LOSS, AUTH_FAILED, API_ERROR -> "\n" + failure.getMessage();
             default -> "";
         };
     }

@@ -80,8 +80,8 @@ final class WriteCommands {
         }
         List<Acl> acl = operands.size() > 1 ? TextFormats.accessList(operands.get(1)) : Acl.OPEN_UNSAFE;
         String path = arguments.has("p")
-                ? shell.client().blocking().createWithParents(arguments.path(), data, mode, acl, ttlMillis)
-                : shell.client().blocking().create(arguments.path(), data, mode, acl, ttlMillis);
+                ? Client.await(shell.client().createWithParents(arguments.path(), data, mode, acl, ttlMillis))
+                : Client.await(shell.client().create(arguments.path(), data, mode, acl, ttlMillis));
         shell.err().println("Created " + path);
     }
 

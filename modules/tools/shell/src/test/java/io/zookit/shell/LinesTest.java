@@ -62,8 +62,8 @@ class LinesTest {
         run("create /a x");
         assertEquals(
                 List.of(
-                        "KeeperErrorCode = OperationTimeout for /a",
-                        "OPERATION_TIMEOUT: /a: the server refused the write because of its data limit, or a lack of"
+                        "KeeperErrorCode = APIError for /a",
+                        "API_ERROR: /a: the server refused the write because of its data limit, or a lack of"
                                 + " disk space or memory."),
                 lines(err));
     }

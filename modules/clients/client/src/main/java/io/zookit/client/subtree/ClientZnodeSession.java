@@ -136,6 +136,7 @@ public final class ClientZnodeSession implements ZnodeSession {
         } catch (ClientException failure) {
             return switch (failure.code()) {
                 case CONNECTION_LOSS,
+                        API_ERROR,
                         OPERATION_TIMEOUT,
                         REQUEST_TIMEOUT,
                         SESSION_EXPIRED,
