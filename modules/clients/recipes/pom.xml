@@ -19,6 +19,10 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-client</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+        </dependency>
     </dependencies>
 
     <profiles>

@@ -4,6 +4,7 @@
  */
 module io.zookit.recipes {
     requires transitive io.zookit.client;
+    requires org.slf4j;
     requires static org.jspecify;
 
     exports io.zookit.recipes;

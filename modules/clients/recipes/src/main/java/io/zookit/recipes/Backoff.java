@@ -20,7 +20,7 @@ final class Backoff {
     private long delayMillis = FIRST_DELAY_MILLIS;
 
     Backoff(Client client) {
-        this.client = client;
+        this.client = client.direct();
     }
 
     /** Returns the exception behind a failed future, or null if it is not a failed request. */
@@ -46,7 +46,7 @@ final class Backoff {
     }
 
     /**
-     * Retries a request after a transient failure. The first few retries after a connection loss are submitted without
+     * Retries a request after a failure. The first few retries after a connection loss are submitted without
      * a delay, because the client queues requests until it reconnects.
      */
     void retry(@Nullable Throwable failure, Runnable request) {

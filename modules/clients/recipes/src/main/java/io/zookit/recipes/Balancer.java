@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,14 +16,17 @@ import org.jspecify.annotations.Nullable;
  * its data. Thread-safe.
  */
 public final class Balancer implements AutoCloseable {
+    /** The addresses of one version of the membership. */
+    private record Addresses(Map<String, String> members, List<String> list) {}
+
     private final Group group;
     private final AtomicInteger turn;
-    private volatile List<String> addresses = List.of();
+    private volatile Addresses addresses = new Addresses(Map.of(), List.of());
 
     private Balancer(
             Client client, String path, Random chance, Consumer<ClientException> failed, @Nullable List<Acl> acl) {
         turn = new AtomicInteger(chance.nextInt(Integer.MAX_VALUE));
-        group = Group.follow(client, path, members -> addresses = List.copyOf(members.values()), failed, acl);
+        group = Group.follow(client, path, members -> {}, failed, acl);
     }
 
     /**
@@ -43,10 +47,21 @@ public final class Balancer implements AutoCloseable {
 
     /** Returns the address of the next member, or empty if there is none. Sends no request. */
     public Optional<String> next() {
-        List<String> now = addresses;
+        List<String> now = currentAddresses();
         return now.isEmpty()
                 ? Optional.empty()
                 : Optional.of(now.get(Math.floorMod(turn.getAndIncrement(), now.size())));
+    }
+
+    /** Does not use the group's listener, which a blocked callback would delay. */
+    private List<String> currentAddresses() {
+        Map<String, String> members = group.members();
+        Addresses known = addresses;
+        if (known.members() != members) {
+            known = new Addresses(members, List.copyOf(members.values()));
+            addresses = known;
+        }
+        return known.list();
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ public final class Barrier implements AutoCloseable {
 
     private Barrier(Client client, String path, String entered, @Nullable List<Acl> acl) {
         this.acl = acl == null ? null : List.copyOf(acl);
-        this.client = client;
+        this.client = client.direct();
         this.path = path;
         this.entered = entered;
     }
@@ -43,6 +45,16 @@ public final class Barrier implements AutoCloseable {
 
     /** Like {@link #enter(Client, String, int)}, with the ACL of the znodes that it creates; null derives it from their parents. */
     public static Barrier enter(Client client, String path, int clients, @Nullable List<Acl> acl)
+            throws InterruptedException {
+        try {
+            return enterAndWait(client, path, clients, acl);
+        } catch (ClientException failure) {
+            Requests.throwIfInterrupt(failure);
+            throw failure;
+        }
+    }
+
+    private static Barrier enterAndWait(Client client, String path, int clients, @Nullable List<Acl> acl)
             throws InterruptedException {
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         requests.ensure(path, InheritedAcl.Use.STATE);
@@ -112,6 +124,15 @@ public final class Barrier implements AutoCloseable {
      * @throws IllegalStateException if the barrier is closed during the wait
      */
     public void leave() throws InterruptedException {
+        try {
+            leaveAndWait();
+        } catch (ClientException failure) {
+            Requests.throwIfInterrupt(failure);
+            throw failure;
+        }
+    }
+
+    private void leaveAndWait() throws InterruptedException {
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         List<String> done = requests.createOnce(path, DONE + entered + "-", List.of(""), null);
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline(), waiting)) {
@@ -129,8 +150,12 @@ public final class Barrier implements AutoCloseable {
     }
 
     private static boolean areAllDone(List<String> names) {
-        return names.stream().filter(name -> name.startsWith(ENTERED)).allMatch(name -> names.stream()
-                .anyMatch(mark -> mark.startsWith(DONE + name + "-")));
+        NavigableSet<String> sorted = new TreeSet<>(names);
+        return names.stream().filter(name -> name.startsWith(ENTERED)).allMatch(name -> {
+            String prefix = DONE + name + "-";
+            String mark = sorted.ceiling(prefix);
+            return mark != null && mark.startsWith(prefix);
+        });
     }
 
     /** Leaves without waiting for the others. */

@@ -29,11 +29,11 @@ final class ChangeSignal implements Consumer<WatchEvent>, AutoCloseable {
      * @param registry a thread-safe set that contains this signal until it is closed
      */
     ChangeSignal(Client client, Deadline deadline, Set<ChangeSignal> registry) {
-        this.client = client;
+        this.client = client.direct();
         this.deadline = deadline;
         this.registry = registry;
         this.listener = state -> signal();
-        client.addStateListener(listener);
+        this.client.addStateListener(listener);
         registry.add(this);
     }
 
@@ -61,9 +61,17 @@ final class ChangeSignal implements Consumer<WatchEvent>, AutoCloseable {
      * @return false if the deadline has passed
      */
     boolean await() throws InterruptedException {
+        return await(Long.MAX_VALUE);
+    }
+
+    /** Like {@link #await()}, but also returns true after an interval without a signal. */
+    boolean await(long intervalNanos) throws InterruptedException {
         long remaining = deadline.remainingNanos();
-        if (remaining <= 0 || !client.environment().await(signalled, remaining)) {
+        if (remaining <= 0) {
             return false;
+        }
+        if (!client.environment().await(signalled, Math.min(remaining, intervalNanos))) {
+            return intervalNanos < remaining;
         }
         // A signal just before this assignment is dropped. That is harmless, because the caller reads the state next.
         signalled = new CompletableFuture<>();

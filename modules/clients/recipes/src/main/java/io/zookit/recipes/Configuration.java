@@ -15,24 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Configuration implements AutoCloseable {
     private final Subscription<Data> subscription;
-    private volatile Data current;
 
     private Configuration(Client client, String path, Consumer<Data> listener, Consumer<ClientException> failed) {
-        current = Requests.of(client).retry(() -> client.get(path, null));
-        subscription = Subscription.start(
-                client,
-                path,
-                watcher -> client.get(path, watcher),
-                data -> {
-                    current = data;
-                    listener.accept(data);
-                },
-                failed);
+        subscription =
+                Subscription.start(client, path, watcher -> client.direct().get(path, watcher), listener, failed);
     }
 
     /**
-     * Follows a configuration until the returned object is closed. Both listeners run on the client's callback thread,
-     * one call at a time.
+     * Follows a configuration until the returned object is closed. The listeners are called one call at a time: with the
+     * first value on the calling thread, and afterwards on the client's callback thread.
      *
      * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
      *     receive only the last
@@ -45,7 +36,7 @@ public final class Configuration implements AutoCloseable {
 
     /** Returns the newest value received. */
     public Data current() {
-        return current;
+        return subscription.current();
     }
 
     /**
@@ -64,11 +55,12 @@ public final class Configuration implements AutoCloseable {
         Requests requests = Requests.of(client);
         RetryLimit limit = requests.retryLimit();
         while (true) {
-            Data old = requests.retry(() -> client.get(path, null));
+            Data old = requests.retry(() -> client.direct().get(path, null));
             int version = old.stat().version();
             byte[] wanted = change.apply(old.bytes());
             try {
-                return requests.await(client.set(path, wanted, version)).version();
+                return requests.await(client.direct().set(path, wanted, version))
+                        .version();
             } catch (ClientException failure) {
                 if (failure.code() == ErrorCode.BAD_VERSION) {
                     continue;
@@ -96,7 +88,8 @@ public final class Configuration implements AutoCloseable {
     /** Reads the latest value after the response to a write was lost. */
     private static Data readAfter(ClientException lost, Client client, Requests requests, String path) {
         try {
-            return requests.retry(() -> client.sync(path).thenCompose(synced -> client.get(path, null)));
+            return requests.retry(() -> client.direct().sync(path).thenCompose(synced -> client.direct()
+                    .get(path, null)));
         } catch (ClientException failure) {
             throw WriteAttempts.outcomeUnknown(lost, failure);
         }

@@ -35,7 +35,8 @@ public final class Election implements AutoCloseable {
     public static Election join(Client client, String path, String name, @Nullable List<Acl> acl) {
         Requests requests = Requests.waiting(client, Deadline.NO_LIMIT).withAcl(acl);
         byte[] data = name.getBytes(StandardCharsets.UTF_8);
-        return new Election(client, WaitQueueEntry.append(client, requests, path, CANDIDATE, List.of(""), data));
+        return new Election(
+                client, WaitQueueEntry.append(client.direct(), requests, path, CANDIDATE, List.of(""), data));
     }
 
     /**
@@ -75,13 +76,14 @@ public final class Election implements AutoCloseable {
         while (true) {
             // The parent may be missing: it is a container, which servers delete some time after the last candidate has
             // left.
-            List<String> candidates = requests.ifExists(() -> client.children(path, null))
+            List<String> candidates = requests.ifExists(() -> client.direct().children(path, null))
                     .map(SequentialNames::sorted)
                     .orElse(List.of());
             if (candidates.isEmpty()) {
                 return Optional.empty();
             }
-            Optional<Data> first = requests.ifExists(() -> client.get(ZnodePath.child(path, candidates.get(0)), null));
+            Optional<Data> first =
+                    requests.ifExists(() -> client.direct().get(ZnodePath.child(path, candidates.get(0)), null));
             if (first.isPresent()) {
                 byte[] name = first.get().bytes();
                 return Optional.of(name == null ? "" : new String(name, StandardCharsets.UTF_8));

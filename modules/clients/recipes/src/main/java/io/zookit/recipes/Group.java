@@ -2,23 +2,15 @@ package io.zookit.recipes;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
-import io.zookit.client.Data;
-import io.zookit.client.WatchEvent;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Group implements AutoCloseable {
     private final Subscription<SortedMap<String, String>> subscription;
-    private volatile SortedMap<String, String> members = Collections.emptySortedMap();
 
     private Group(
             Client client,
@@ -38,15 +29,7 @@ public final class Group implements AutoCloseable {
             Consumer<ClientException> failed,
             @Nullable List<Acl> acl) {
         Requests.of(client).withAcl(acl).ensure(path);
-        subscription = Subscription.start(
-                client,
-                path,
-                watcher -> read(client, path, watcher),
-                now -> {
-                    members = now;
-                    listener.accept(now);
-                },
-                failed);
+        subscription = Subscription.start(client, path, new GroupReader(client, path), listener, failed);
     }
 
     /** A membership in the group, which lasts until this object is closed. */
@@ -57,7 +40,7 @@ public final class Group implements AutoCloseable {
         private final AtomicBoolean closed = new AtomicBoolean();
 
         private Member(Client client, String path, long czxid) {
-            this.client = client;
+            this.client = client.direct();
             this.path = path;
             this.czxid = czxid;
         }
@@ -93,8 +76,8 @@ public final class Group implements AutoCloseable {
                 boolean before = open;
                 try {
                     open = true;
-                    requests.await(
-                            client.create(own, text.getBytes(StandardCharsets.UTF_8), CreateMode.EPHEMERAL, ownAcl, 0));
+                    requests.await(client.direct()
+                            .create(own, text.getBytes(StandardCharsets.UTF_8), CreateMode.EPHEMERAL, ownAcl, 0));
                 } catch (ClientException failure) {
                     open = before || failure.mayHaveHappened();
                     if (failure.code() == ErrorCode.NO_NODE) {
@@ -110,7 +93,7 @@ public final class Group implements AutoCloseable {
                         return Optional.empty();
                     }
                 }
-                Optional<Stat> there = requests.ifExists(() -> client.stat(own, null));
+                Optional<Stat> there = requests.ifExists(() -> client.direct().stat(own, null));
                 if (there.isPresent()) {
                     return isOwn(client, there.get())
                             ? Optional.of(new Member(client, own, there.get().czxid()))
@@ -121,7 +104,7 @@ public final class Group implements AutoCloseable {
             if (open) {
                 // Delete the znode that this call may have created; otherwise the name would stay in use although the
                 // caller has no Member to close.
-                Cleanup.deleteIf(client, own, stat -> isOwn(client, stat));
+                Cleanup.deleteIf(client.direct(), own, stat -> isOwn(client, stat));
             }
             throw failure;
         }
@@ -132,8 +115,8 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Follows the membership until the returned group is closed. Both listeners run on the client's callback thread,
-     * one call at a time.
+     * Follows the membership until the returned group is closed. The listeners are called one call at a time: with the
+     * first value on the calling thread, and afterwards on the client's callback thread.
      *
      * @param listener receives all members with their texts before this method returns, and again after members join or leave, in order
      * @param failed receives the failure that ends the subscription
@@ -158,66 +141,7 @@ public final class Group implements AutoCloseable {
 
     /** Returns the members and their texts as last received. */
     public SortedMap<String, String> members() {
-        return members;
-    }
-
-    private static CompletableFuture<SortedMap<String, String>> read(
-            Client client, String path, Consumer<WatchEvent> watcher) {
-        return readMembers(client, path, watcher)
-                .exceptionallyCompose(failure -> isMissing(failure)
-                        ? readWithoutGroup(client, path, watcher)
-                        : CompletableFuture.failedFuture(failure));
-    }
-
-    /**
-     * Handles a missing group znode: watches for its creation, and returns no members unless the znode exists again.
-     * Servers delete that znode some time after the last member has left, and the next member to join creates it again.
-     */
-    private static CompletableFuture<SortedMap<String, String>> readWithoutGroup(
-            Client client, String path, Consumer<WatchEvent> watcher) {
-        return client.stat(path, watcher)
-                .thenCompose(there -> read(client, path, watcher))
-                .exceptionallyCompose(failure -> isMissing(failure)
-                        ? CompletableFuture.completedFuture(Collections.emptySortedMap())
-                        : CompletableFuture.failedFuture(failure));
-    }
-
-    private static boolean isMissing(Throwable failure) {
-        return Backoff.hasCode(failure, ErrorCode.NO_NODE);
-    }
-
-    private static CompletableFuture<SortedMap<String, String>> readMembers(
-            Client client, String path, Consumer<WatchEvent> watcher) {
-        return client.children(path, watcher).thenCompose(children -> {
-            List<CompletableFuture<Map.Entry<String, Optional<String>>>> texts = new ArrayList<>();
-            for (String name : children.names()) {
-                texts.add(client.get(ZnodePath.child(path, name), null)
-                        .handle((data, failure) -> Map.entry(name, text(data, failure))));
-            }
-            return CompletableFuture.allOf(texts.toArray(new CompletableFuture<?>[0]))
-                    .thenApply(all -> known(texts));
-        });
-    }
-
-    /** Returns empty for a member that has left since the children were listed. */
-    private static Optional<String> text(@Nullable Data data, @Nullable Throwable failure) {
-        if (data != null) {
-            return Optional.of(data.bytes() == null ? "" : new String(data.bytes(), StandardCharsets.UTF_8));
-        }
-        if (failure != null && isMissing(failure)) {
-            return Optional.empty();
-        }
-        throw new CompletionException(failure);
-    }
-
-    private static SortedMap<String, String> known(List<CompletableFuture<Map.Entry<String, Optional<String>>>> texts) {
-        SortedMap<String, String> members = new TreeMap<>();
-        for (CompletableFuture<Map.Entry<String, Optional<String>>> text : texts) {
-            Map.Entry<String, Optional<String>> member = text.join();
-            member.getValue().ifPresent(known -> members.put(member.getKey(), known));
-        }
-        // The listener and all callers of members() share this map.
-        return Collections.unmodifiableSortedMap(members);
+        return subscription.current();
     }
 
     @Override

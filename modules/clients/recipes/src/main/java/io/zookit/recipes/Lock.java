@@ -1,6 +1,7 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Client;
+import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
 import java.time.Duration;
 import java.util.List;
@@ -117,9 +118,12 @@ public final class Lock implements AutoCloseable {
         Requests requests = Requests.waiting(client, timeout).withAcl(acl);
         WaitQueueEntry entry;
         try {
-            entry = WaitQueueEntry.append(client, requests, path, mode.prefix, mode.suffixes(), null);
+            entry = WaitQueueEntry.append(client.direct(), requests, path, mode.prefix, mode.suffixes(), null);
         } catch (Deadline.ExceededException exceeded) {
             return Optional.empty();
+        } catch (ClientException failure) {
+            Requests.throwIfInterrupt(failure);
+            throw failure;
         }
         Predicate<String> conflicts =
                 name -> mode == Mode.EXCLUSIVE || !READER.matcher(name).find();
@@ -147,7 +151,10 @@ public final class Lock implements AutoCloseable {
         return entry.isCertain();
     }
 
-    /** Releases the lock without blocking. Without a connection, the release takes effect after the client reconnects or its session expires. */
+    /**
+     * Releases the lock without blocking. The release is retried until it succeeds or the session ends, and a warning is
+     * logged if a server rejects it.
+     */
     @Override
     public void close() {
         entry.close();

@@ -26,7 +26,7 @@ public final class Numbers {
         WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {
-                return requests.await(client.set(path, null, Client.ANY_VERSION))
+                return requests.await(client.direct().set(path, null, Client.ANY_VERSION))
                         .version();
             } catch (ClientException failure) {
                 if (failure.code() == ErrorCode.NO_NODE) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the blocking requests of one recipe call and retries them after connection losses. Every method that blocks
  * throws {@link ClientException} when a request fails permanently, and {@link Deadline.ExceededException} when a
- * response does not arrive in time.
+ * response does not arrive in time. Callers pass futures of {@link Client#direct}, which no callback can delay.
  */
 final class Requests {
     /**
@@ -34,7 +34,7 @@ final class Requests {
     private @Nullable List<Acl> acl;
 
     private Requests(Client client, Duration timeout, boolean waitsForSession) {
-        this.client = client;
+        this.client = client.direct();
         this.deadline = new Deadline(client.environment(), timeout);
         this.waitsForSession = waitsForSession;
     }
@@ -50,6 +50,14 @@ final class Requests {
      */
     static Requests waiting(Client client, Duration timeout) {
         return new Requests(client, timeout, true);
+    }
+
+    /** Reports an interrupt during a request in the same way as one during the wait for other clients. */
+    static void throwIfInterrupt(ClientException failure) throws InterruptedException {
+        if (failure.getCause() instanceof InterruptedException interrupt) {
+            Thread.interrupted();
+            throw interrupt;
+        }
     }
 
     /** Sets the ACL of all znodes that the call creates; null derives each from its parent. */

@@ -4,113 +4,127 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.SessionState;
 import io.zookit.client.WatchEvent;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a value, and reads it again after each change, until the subscription is closed or the session ends. Each read
- * sets the next watch, so the last change is never missed; intermediate values may be skipped.
+ * Reads a value, and reads it again after each change, until the subscription is closed or the session ends. The
+ * last change is never missed; intermediate values may be skipped.
  *
- * <p>The listener is called serially and in order. Only one read is in flight at a time, so a later read cannot
- * overtake one that needs several requests. Every read is started from the client's callback thread. This ensures that
- * the listener always runs on that thread, even if the response arrives immediately.
+ * <p>Only one read is in flight at a time, so a later read cannot overtake one that needs several requests. Reads run on
+ * the client's I/O thread, so {@link #current} stays up to date while a callback blocks.
  *
  * @param <T> the type of the value
  */
 final class Subscription<T> implements AutoCloseable {
+    /** Reads the value through a {@link Client#direct} view. Called on the I/O thread, and must not block. */
+    interface Reader<T> {
+        /** Reads the value, and ensures that the watcher is notified of the next change. */
+        CompletableFuture<T> read(Consumer<WatchEvent> watcher);
+
+        /** Records an event, and returns whether the value must be read again. */
+        default boolean changed(WatchEvent event) {
+            return true;
+        }
+
+        /** Records a reconnect, and returns whether the value must be read again. */
+        default boolean reconnected() {
+            return false;
+        }
+    }
+
     private final Client client;
     private final String path;
-    private final Function<Consumer<WatchEvent>, CompletableFuture<T>> reader;
-    private final Consumer<T> listener;
-    private final Consumer<ClientException> failed;
+    private final Reader<T> reader;
+    private final ListenerCalls<T> listeners;
     /** One watcher instance for all reads, so that the client registers the watcher only once. */
     private final Consumer<WatchEvent> watcher = this::changed;
 
     private final Consumer<SessionState> sessionListener = this::sessionChanged;
-    private final CompletableFuture<Boolean> first = new CompletableFuture<>();
-    private volatile boolean closed;
+    private final CompletableFuture<T> first = new CompletableFuture<>();
+    private volatile @Nullable T newest;
+    private volatile boolean stopped;
 
-    // Confined to the callback thread.
+    // Confined to the I/O thread.
     private final RetryLimit firstReadLimit = new RetryLimit(() -> false);
     private final Backoff backoff;
     private boolean reading;
     private boolean stale;
 
     private Subscription(
-            Client client,
-            String path,
-            Function<Consumer<WatchEvent>, CompletableFuture<T>> reader,
-            Consumer<T> listener,
-            Consumer<ClientException> failed) {
-        this.client = client;
+            Client client, String path, Reader<T> reader, Consumer<T> listener, Consumer<ClientException> failed) {
+        this.client = client.direct();
         this.path = path;
         this.reader = reader;
-        this.listener = listener;
-        this.failed = failed;
+        this.listeners = new ListenerCalls<>(client, listener, failed);
         this.backoff = new Backoff(client);
     }
 
     /**
-     * Subscribes, and returns after the listener has received the first value. Must not be called on the callback thread.
+     * Subscribes, and returns after the listener has received the first value.
      *
      * @param path the watched znode
-     * @param reader reads the value and sets the given watcher, without blocking
-     * @param listener receives each value on the callback thread. If it throws, the client logs the exception and the subscription continues
+     * @param listener receives the values; see {@link ListenerCalls}. If it throws, the client logs the exception and the subscription continues
      * @param failed receives the failure that ends the subscription, once
      * @throws ClientException if the first read fails
      */
     static <T> Subscription<T> start(
-            Client client,
-            String path,
-            Function<Consumer<WatchEvent>, CompletableFuture<T>> reader,
-            Consumer<T> listener,
-            Consumer<ClientException> failed) {
+            Client client, String path, Reader<T> reader, Consumer<T> listener, Consumer<ClientException> failed) {
         Subscription<T> subscription = new Subscription<>(client, path, reader, listener, failed);
-        client.addStateListener(subscription.sessionListener);
-        client.later(subscription::read);
+        subscription.client.addStateListener(subscription.sessionListener);
+        subscription.client.later(subscription::read);
         try {
-            Requests.of(client).await(subscription.first);
+            subscription.listeners.first(Requests.of(client).await(subscription.first));
             return subscription;
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             subscription.close();
             throw failure;
         }
     }
 
+    /** Returns the newest value, which the listener may not have received yet. */
+    T current() {
+        return Objects.requireNonNull(newest);
+    }
+
     private void changed(WatchEvent event) {
-        read();
+        if (reader.changed(event)) {
+            read();
+        }
     }
 
     /** Detects the end of the session by sending a read, which then fails. No watch fires when a session ends. */
     private void sessionChanged(SessionState state) {
-        if (state.isFinal()) {
+        if (state.isFinal() || (state != SessionState.CONNECTING && reader.reconnected())) {
             read();
         }
     }
 
     private void read() {
         stale = true;
-        if (closed || reading) {
+        if (stopped || reading) {
             return;
         }
         reading = true;
         stale = false;
-        var unused = reader.apply(watcher).whenComplete(this::completed);
+        var unused = reader.read(watcher).whenComplete(this::completed);
     }
 
     private void completed(T value, @Nullable Throwable failure) {
         reading = false;
-        if (closed) {
+        if (stopped) {
             // This read may have set its watch after close() removed the previous one.
             client.unwatch(path, watcher);
         } else if (failure != null) {
             readFailed(failure);
         } else {
             backoff.reset();
-            deliver(() -> listener.accept(value));
-            first.complete(true);
+            newest = value;
+            if (!first.complete(value)) {
+                listeners.next(value);
+            }
             if (stale) {
                 read();
             }
@@ -125,31 +139,19 @@ final class Subscription<T> implements AutoCloseable {
         }
         boolean started = !first.completeExceptionally(cause == null ? failure : cause);
         if (started && cause != null) {
-            deliver(() -> failed.accept(cause));
+            listeners.fail(cause);
         }
-        close();
-    }
-
-    /**
-     * Calls a listener. If it throws, the exception is rethrown in a separate task on the callback thread, where the
-     * client logs it. Thrown directly, the exception would be swallowed by a future.
-     */
-    private void deliver(Runnable call) {
-        if (closed) {
-            return;
-        }
-        try {
-            call.run();
-        } catch (RuntimeException | Error thrown) {
-            client.later(() -> {
-                throw thrown;
-            });
-        }
+        stopReading();
     }
 
     @Override
     public void close() {
-        closed = true;
+        listeners.close();
+        stopReading();
+    }
+
+    private void stopReading() {
+        stopped = true;
         client.removeStateListener(sessionListener);
         client.unwatch(path, watcher);
     }

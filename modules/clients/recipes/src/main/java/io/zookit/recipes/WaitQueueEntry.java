@@ -29,7 +29,7 @@ final class WaitQueueEntry implements AutoCloseable {
         this.token = token;
     }
 
-    /** Appends an entry. The parameters are those of {@link Requests#createOnce}. */
+    /** Appends an entry through a {@link Client#direct} view. The other parameters are those of {@link Requests#createOnce}. */
     static WaitQueueEntry append(
             Client client,
             Requests requests,
@@ -93,6 +93,9 @@ final class WaitQueueEntry implements AutoCloseable {
             }
         } catch (Deadline.ExceededException exceeded) {
             return false;
+        } catch (ClientException failure) {
+            Requests.throwIfInterrupt(failure);
+            throw failure;
         }
     }
 

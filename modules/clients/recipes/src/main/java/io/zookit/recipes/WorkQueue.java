@@ -8,29 +8,41 @@ import io.zookit.client.Data;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A FIFO work queue. Each item has one consumer at a time, and passes to another consumer if the first one's session
  * ends before the item is completed. An item may therefore be started more than once, but is completed at most once.
- * The queue is suited to a few thousand items; it is not a message broker. Thread-safe.
+ * Thread-safe.
  *
- * <p>The transaction that adds or claims an item also creates a <em>marker</em>, an ephemeral znode with a unique name.
- * After a lost response, the marker shows whether that transaction was executed. A consumer deletes its own marker in
- * the transaction that completes or releases an item, so it cannot affect another consumer's claim.
+ * <p>Reuse one instance: it lists the queue only when it has used up its last listing, so the amortized cost of a take
+ * does not depend on the backlog.
+ *
+ * <p>The transaction that adds an item also creates a <em>marker</em>, an ephemeral znode with a unique name. After a
+ * lost response, the marker shows whether that transaction was executed. Deleting the marker frees the one znode of a
+ * quota that a consumer needs for its claim.
  */
 public final class WorkQueue {
     private static final String ITEM = "item-";
-    private static final String CLAIM = "claim";
+    private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
+    /** No watch reports that a quota has capacity again. */
+    private static final long QUOTA_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Client client;
     private final String path;
     private final @Nullable List<Acl> acl;
+    private final AtomicBoolean quotaReported = new AtomicBoolean();
+    private volatile ItemListing listing = ItemListing.empty();
 
     /**
      * @param path the parent znode of the items
@@ -46,7 +58,7 @@ public final class WorkQueue {
      */
     public WorkQueue(Client client, String path, @Nullable List<Acl> acl) {
         this.acl = acl == null ? null : List.copyOf(acl);
-        this.client = client;
+        this.client = client.direct();
         this.path = path;
     }
 
@@ -77,7 +89,7 @@ public final class WorkQueue {
     private List<Change> creates(String marker, byte @Nullable [] data, Requests requests) {
         List<Acl> own = requests.aclBelow(path, InheritedAcl.Use.ITEM);
         return List.of(
-                ephemeral(marker, own),
+                new Change.Create(marker, null, CreateMode.EPHEMERAL, own, 0),
                 new Change.Create(ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, own, 0));
     }
 
@@ -108,86 +120,143 @@ public final class WorkQueue {
         return take(Deadline.NO_LIMIT).orElseThrow();
     }
 
-    /** Waits for a limited time for the oldest unclaimed item and claims it. Returns empty after the timeout. */
+    /**
+     * Waits for a limited time for the oldest unclaimed item and claims it. Also waits while a quota leaves no capacity
+     * for the claim, and logs the first such wait.
+     *
+     * @return empty after the timeout
+     * @throws ClientException with {@code QUOTA_EXCEEDED} if a quota still prevents the claim at the timeout, and
+     *     no older item was claimed
+     */
     public Optional<Item> take(Duration patience) throws InterruptedException {
         Requests requests = Requests.waiting(client, patience).withAcl(acl);
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline())) {
-            do {
-                for (String name : names(signal, requests)) {
-                    Optional<Item> item = name.startsWith(ITEM)
-                            ? claim(ZnodePath.child(path, name), signal, requests)
-                            : Optional.empty();
-                    if (item.isPresent()) {
-                        return item;
-                    }
-                }
-            } while (signal.await());
-            return Optional.empty();
+            return new Take(signal, requests).run();
         } catch (Deadline.ExceededException exceeded) {
             return Optional.empty();
         }
     }
 
-    /**
-     * Lists and watches the children. Recreates the parent if it is missing, because servers delete the parent some
-     * time after its last item is removed.
-     */
-    private List<String> names(ChangeSignal signal, Requests requests) {
-        while (true) {
-            Optional<Children> children = requests.ifExists(() -> client.children(path, signal.watcher(path)));
-            if (children.isPresent()) {
-                return SequentialNames.sorted(children.get());
-            }
-            requests.ensure(path);
-        }
-    }
+    /** One call of {@link #take}. */
+    private final class Take {
+        private final ChangeSignal signal;
+        private final Requests requests;
+        private boolean sawOtherClaim;
 
-    /**
-     * Tries to claim an item. Returns empty if the item is already completed or another consumer has claimed it. In the
-     * second case, sets a watch on that consumer's claim.
-     */
-    private Optional<Item> claim(String item, ChangeSignal signal, Requests requests) {
-        String claim = ZnodePath.child(item, CLAIM);
-        String marker = claim + "-" + client.environment().randomUuid();
-        while (requests.ifExists(() -> client.get(claim, signal.watcher(claim))).isEmpty()) {
-            Optional<List<Acl>> own = requests.aclIfExists(item, InheritedAcl.Use.MARKER);
-            if (own.isEmpty()) {
-                break;
-            }
-            try {
-                if (createClaim(marker, claim, own.get(), requests)) {
-                    long token = requests.retry(() -> client.stat(marker, null)).czxid();
-                    Data work = requests.retry(() -> client.get(item, null));
-                    return Optional.of(new Item(client, item, marker, work.bytes(), token));
+        Take(ChangeSignal signal, Requests requests) {
+            this.signal = signal;
+            this.requests = requests;
+        }
+
+        Optional<Item> run() throws InterruptedException {
+            while (true) {
+                try {
+                    Optional<Item> item = claimOldest(listing, true).or(() -> claimOldest(list(), false));
+                    if (item.isPresent() || !signal.await()) {
+                        return item;
+                    }
+                } catch (ClientException failure) {
+                    Requests.throwIfInterrupt(failure);
+                    if (failure.code() != ErrorCode.QUOTA_EXCEEDED) {
+                        throw failure;
+                    }
+                    if (!awaitQuota(failure)) {
+                        return Optional.empty();
+                    }
                 }
-            } catch (RuntimeException failure) {
-                if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
+            }
+        }
+
+        /** Returns false at the timeout, or throws the refusal if no other consumer is about to free capacity. */
+        private boolean awaitQuota(ClientException refusal) throws InterruptedException {
+            if (!quotaReported.getAndSet(true)) {
+                LOG.warn(
+                        "Cannot claim an item of {}: a quota is exhausted. Waiting for other claims to end, or for a higher quota",
+                        path);
+            }
+            boolean inTime = signal.await(QUOTA_RETRY_NANOS);
+            if (!inTime && !sawOtherClaim) {
+                throw refusal;
+            }
+            return inTime;
+        }
+
+        /**
+         * Lists and watches the children. Recreates the parent if it is missing, because servers delete the parent some
+         * time after its last item is removed.
+         */
+        private ItemListing list() {
+            while (true) {
+                Optional<Children> children = requests.ifExists(() -> client.children(path, signal.watcher(path)));
+                if (children.isPresent()) {
+                    ItemListing fresh = ItemListing.of(children.get(), ITEM);
+                    listing = fresh;
+                    return fresh;
+                }
+                requests.ensure(path);
+            }
+        }
+
+        /**
+         * Claims the oldest free item of a listing, and watches the claims of the items before it.
+         *
+         * @param cached whether to give up if the listing turns out to be outdated
+         */
+        private Optional<Item> claimOldest(ItemListing items, boolean cached) {
+            int misses = 0;
+            for (Iterator<String> names = items.names().iterator(); names.hasNext(); ) {
+                String item = ZnodePath.child(path, names.next());
+                while (!isClaimed(item)) {
+                    Optional<Stat> stat = requests.ifExists(() -> client.stat(item, null));
+                    if (stat.isEmpty()) {
+                        names.remove();
+                        misses++;
+                        break;
+                    }
+                    if (cached && items.predates(stat.get())) {
+                        return Optional.empty();
+                    }
+                    Optional<Item> claimed = claim(item);
+                    if (claimed.isPresent()) {
+                        return claimed;
+                    }
+                }
+                if (cached && misses > items.missesMax()) {
                     break;
                 }
-                // Delete the claim that may have been created; otherwise it would block the item until the session
-                // ends.
-                Cleanup.delete(client, List.of(marker), List.of(claim));
+            }
+            return Optional.empty();
+        }
+
+        private boolean isClaimed(String item) {
+            String claim = Claim.pathOf(item);
+            boolean claimed = requests.ifExists(() -> client.get(claim, signal.watcher(claim)))
+                    .isPresent();
+            sawOtherClaim |= claimed;
+            return claimed;
+        }
+
+        /** Tries to claim an item. Returns empty if another consumer has claimed or completed it. */
+        private Optional<Item> claim(String item) {
+            Optional<List<Acl>> own = requests.aclIfExists(item, InheritedAcl.Use.MARKER);
+            if (own.isEmpty()) {
+                return Optional.empty();
+            }
+            Claim claim = new Claim(client, item);
+            try {
+                return claim.create(own.get(), requests).map(token -> {
+                    Data work = requests.retry(() -> client.get(item, null));
+                    return new Item(client, claim, work.bytes(), token);
+                });
+            } catch (RuntimeException failure) {
+                if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
+                    return Optional.empty();
+                }
+                // The claim may have been created, and would block the item until the session ends.
+                claim.release();
                 throw failure;
             }
         }
-        return Optional.empty();
-    }
-
-    /** Creates the claim and its marker. Returns false if another consumer claimed the item first. */
-    private boolean createClaim(String marker, String claim, List<Acl> own, Requests requests) {
-        try {
-            requests.retry(() -> client.multi(List.of(ephemeral(marker, own), ephemeral(claim, own))));
-            return true;
-        } catch (ClientException failure) {
-            if (failure.code() != ErrorCode.NODE_EXISTS) {
-                throw failure;
-            }
-            return failure.path().equals(marker);
-        }
-    }
-
-    private static Change ephemeral(String path, List<Acl> acl) {
-        return new Change.Create(path, null, CreateMode.EPHEMERAL, acl, 0);
     }
 
     private static boolean isAt(ClientException failure, ErrorCode code, String path) {
@@ -197,9 +266,7 @@ public final class WorkQueue {
     /** An item that this client has claimed. One thread at a time may call {@link #done}; any thread may call {@link #close}. */
     public static final class Item implements AutoCloseable {
         private final Client client;
-        private final String item;
-        private final String claim;
-        private final String marker;
+        private final Claim claim;
         private final byte @Nullable [] data;
         private final long token;
         /** Set once the claim is completed, lost or released. */
@@ -207,11 +274,9 @@ public final class WorkQueue {
         /** The failure of an earlier call of {@link #done} whose outcome is unknown. */
         private @Nullable ClientException unresolved;
 
-        private Item(Client client, String item, String marker, byte @Nullable [] data, long token) {
+        private Item(Client client, Claim claim, byte @Nullable [] data, long token) {
             this.client = client;
-            this.item = item;
-            this.claim = ZnodePath.child(item, CLAIM);
-            this.marker = marker;
+            this.claim = claim;
             this.data = data;
             this.token = token;
         }
@@ -236,23 +301,13 @@ public final class WorkQueue {
         public boolean done() {
             Requests requests = Requests.of(client);
             RetryLimit limit = requests.retryLimit();
-            List<Change> deletes =
-                    List.of(new Change.Delete(marker), new Change.Delete(claim), new Change.Delete(item));
             while (unresolved != null || !ended.get()) {
+                boolean deleted;
                 try {
-                    requests.await(client.multi(deletes));
-                    unresolved = null;
-                    ended.set(true);
-                    return true;
+                    deleted = claim.deleteWithItem(requests);
                 } catch (ClientException failure) {
                     if (failure.mayHaveHappened()) {
                         unresolved = failure;
-                    }
-                    if (unresolved != null && isAt(failure, ErrorCode.NO_NODE, marker) && !ended.getAndSet(true)) {
-                        // The marker is gone although the session is alive and has not released the claim, so an
-                        // earlier attempt must have completed the item.
-                        unresolved = null;
-                        return true;
                     }
                     if (unresolved == null
                             && (failure.code() == ErrorCode.NO_NODE || failure.code() == ErrorCode.SESSION_EXPIRED)) {
@@ -262,16 +317,31 @@ public final class WorkQueue {
                     if (!limit.allows(failure)) {
                         throw unresolved == null ? failure : WriteAttempts.outcomeUnknown(unresolved, failure);
                     }
+                    continue;
                 }
+                return finish(deleted);
             }
             return false;
+        }
+
+        /** Ends this claim, and returns whether this consumer has completed the item. */
+        private boolean finish(boolean deleted) {
+            boolean released = ended.getAndSet(true);
+            if (!deleted && released && unresolved != null) {
+                // Either the release or the attempt whose response was lost has deleted the claim.
+                throw unresolved;
+            }
+            // If the claim is gone although the session is alive and has not released it, an earlier attempt succeeded.
+            boolean completed = deleted || unresolved != null;
+            unresolved = null;
+            return completed;
         }
 
         /** Releases the item to other consumers unless it is completed. Does not block. */
         @Override
         public void close() {
             if (!ended.getAndSet(true)) {
-                Cleanup.delete(client, List.of(marker), List.of(claim));
+                claim.release();
             }
         }
     }

@@ -1,11 +1,11 @@
 /**
  * Coordination recipes. Locks, leadership and memberships belong to the client's session and are released when it ends.
  * All recipes continue after a connection loss, and a blocking call fails after five attempts at the same request.
- * Blocking methods must not be called on the client's callback thread.
+ * Recipes do not wait for the client's callback thread, so callbacks may block and may call them.
  *
  * <p>A request above the server's {@code jute.maxbuffer} uses up the five attempts, and the session stays usable. A
  * lost race with another client does not count as an attempt. Releases and the reads for listeners are retried in the
- * background until the session ends, at intervals that grow to 30 seconds.
+ * background until the session ends, at intervals that grow to 30 seconds. A release that a server rejects is logged.
  *
  * <p>If the client has never been connected, calls that join or wait for something keep waiting until their timeout, if
  * they have one. Other calls fail after five session timeouts.

@@ -3,6 +3,7 @@ package io.zookit.recipes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,25 +11,34 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.localserver.LocalServer;
+import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
+import io.zookit.model.Permissions;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one client leaves to the others when its answers are lost, its thread is interrupted, or its server refuses a request. */
 @Tag("slow")
@@ -66,6 +76,51 @@ class FaultsTest {
         WorkQueue.Item next = queue.take();
         link.heal();
         assertTrue(next.done(), "its claim is gone");
+    }
+
+    @Test
+    void deniedReleasesSucceedWhenThePermissionReturns() throws Exception {
+        Client client = link.client();
+        Lock lock = Lock.exclusive(client, "/lock");
+        Group.Member member = Group.join(client, "/group", "name", "text").orElseThrow();
+        WorkQueue queue = new WorkQueue(client, "/queue");
+        queue.put(null);
+        WorkQueue.Item item = queue.take();
+        List<String> parents = List.of("/lock", "/group", "/queue/item-0000000001");
+        List<Acl> denied = List.of(new Acl(Permissions.READ | Permissions.ADMIN, Id.ANYONE));
+        parents.forEach(parent -> other.blocking().setAccessList(parent, denied, Client.ANY_VERSION));
+        CountDownLatch left = new CountDownLatch(1);
+        other.blocking().get("/group/name", event -> left.countDown());
+
+        lock.close();
+        member.close();
+        item.close();
+        link.heal();
+        parents.forEach(parent -> other.blocking().setAccessList(parent, Acl.OPEN_UNSAFE, Client.ANY_VERSION));
+        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent());
+        assertTrue(queue.take(LONG).isPresent());
+        left.await();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void groupCatchesUpAfterADisconnect(boolean recursiveWatch) throws Exception {
+        Group.Member restarted = Group.join(other, "/group", "a", "old").orElseThrow();
+        if (!recursiveWatch) {
+            link.refuse(OpCode.ADD_WATCH);
+        }
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        Group.follow(link.client(), "/group", seen::add, seen::add);
+        assertEquals(Map.of("a", "old"), seen.take());
+        link.loseTheAnswerTo(OpCode.SYNC);
+        var unused = link.client().sync("/");
+        link.awaitLoss();
+        restarted.close();
+        Group.join(other, "/group", "a", "new");
+        link.heal();
+        assertEquals(Map.of("a", "new"), seen.take());
+        Group.join(other, "/group", "b", "text");
+        assertEquals(Map.of("a", "new", "b", "text"), seen.take());
     }
 
     @Test
@@ -262,7 +317,9 @@ class FaultsTest {
         thread.start();
         link.awaitHeld();
         thread.interrupt();
-        assertThrows(ExecutionException.class, task::get);
+        assertInstanceOf(
+                InterruptedException.class,
+                assertThrows(ExecutionException.class, task::get).getCause());
         link.release();
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The way of one client to a server, on which one answer is lost, held back, or replaced by a refusal. */
@@ -34,6 +35,9 @@ final class FaultyLink implements AutoCloseable {
     private final List<Socket> sockets = new ArrayList<>();
     private final CountDownLatch held = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
+
+    private final AtomicLong requests = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
 
     // All guarded by this.
     private boolean passes = true;
@@ -54,6 +58,16 @@ final class FaultyLink implements AutoCloseable {
 
     Client client() {
         return client;
+    }
+
+    /** Returns the number of requests so far, without pings. */
+    long requests() {
+        return requests.get();
+    }
+
+    /** Returns the size of all requests, responses and events so far. */
+    long bytes() {
+        return bytes.get();
     }
 
     /** The server carries out the next request of a kind, and the connection ends before its answer. There is no other until {@link #heal}. */
@@ -133,6 +147,8 @@ final class FaultyLink implements AutoCloseable {
             return;
         }
         Socket to = new Socket(InetAddress.getLoopbackAddress(), target);
+        from.setTcpNoDelay(true);
+        to.setTcpNoDelay(true);
         sockets.add(from);
         sockets.add(to);
         run(() -> carry(from, to, this::request));
@@ -155,7 +171,9 @@ final class FaultyLink implements AutoCloseable {
             }
             send(first, to);
             while (true) {
-                way.take(in.readNBytes(in.readInt()), from, to);
+                byte[] frame = in.readNBytes(in.readInt());
+                bytes.addAndGet(Integer.BYTES + frame.length);
+                way.take(frame, from, to);
             }
         } catch (IOException gone) {
             // One side is gone, and now the other is too.
@@ -167,6 +185,7 @@ final class FaultyLink implements AutoCloseable {
     private void request(byte[] frame, Socket from, Socket to) throws IOException {
         ByteBuffer header = ByteBuffer.wrap(frame);
         int number = header.getInt();
+        requests.addAndGet(number > 0 ? 1 : 0);
         boolean refused = false;
         synchronized (this) {
             if (operation != null && operation.code() == header.getInt()) {

@@ -46,11 +46,8 @@ class SubscriptionTest {
         server.close();
     }
 
-    /** The first response often arrives before the subscribing thread has attached its continuation. The reader here forces that order. */
     @Test
-    void theFirstValueIsDeliveredOnTheCallbackThread() throws Exception {
-        CompletableFuture<Thread> callbackThread = new CompletableFuture<>();
-        client.later(() -> callbackThread.complete(Thread.currentThread()));
+    void theFirstValueIsDeliveredOnTheCallingThread() {
         List<Thread> threads = new CopyOnWriteArrayList<>();
         Subscription.start(
                         client,
@@ -59,7 +56,7 @@ class SubscriptionTest {
                         value -> threads.add(Thread.currentThread()),
                         ends::add)
                 .close();
-        assertEquals(List.of(callbackThread.get()), threads);
+        assertEquals(List.of(Thread.currentThread()), threads);
     }
 
     @Test
@@ -80,9 +77,9 @@ class SubscriptionTest {
                 values::add,
                 ends::add);
         WatchEvent change = new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/value", 1);
-        client.later(() -> watch.join().accept(change));
-        client.later(() -> watch.join().accept(change));
-        client.later(() -> slow.complete(2));
+        client.direct().later(() -> watch.join().accept(change));
+        client.direct().later(() -> watch.join().accept(change));
+        client.direct().later(() -> slow.complete(2));
         assertEquals(List.of(1, 2, 3), List.of(values.take(), values.take(), values.take()));
         subscription.close();
     }

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -201,36 +200,6 @@ class WaitingTest {
     @Test
     void withoutACandidateThereIsNoLeader() {
         assertEquals(Optional.empty(), Election.leader(client, "/election"));
-    }
-
-    /** Reason: a thread that may not wait is told so when its request is on its way already. */
-    @Test
-    void callRejectedOnTheCallbackThreadLeavesNoZnode() throws Exception {
-        new WorkQueue(other, "/queue").put(new byte[] {1});
-        Lock.exclusive(other, "/lock").close();
-        Group.join(other, "/group", "other", "text");
-        for (Callable<?> use : List.<Callable<?>>of(
-                () -> Lock.exclusive(client, "/lock"),
-                () -> new WorkQueue(client, "/queue").take(),
-                () -> Group.join(client, "/group", "name", "text"))) {
-            CompletableFuture<Exception> refusal = new CompletableFuture<>();
-            client.later(() -> refusal.complete(assertThrows(IllegalStateException.class, use::call)));
-            assertTrue(refusal.get().getMessage().contains("on the callback thread"));
-        }
-        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent());
-        assertTrue(new WorkQueue(other, "/queue").take(LONG).isPresent());
-        client.blocking().sync("/group");
-        CompletableFuture<Boolean> gone = new CompletableFuture<>();
-        Group.follow(
-                other,
-                "/group",
-                members -> {
-                    if (!members.containsKey("name")) {
-                        gone.complete(true);
-                    }
-                },
-                gone::completeExceptionally);
-        assertTrue(gone.get());
     }
 
     @Test

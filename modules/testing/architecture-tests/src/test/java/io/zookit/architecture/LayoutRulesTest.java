@@ -182,7 +182,7 @@ class LayoutRulesTest {
                             "io.zookit.client",
                             "io.zookit.model",
                             "io.zookit.wire")),
-            Map.entry("recipes", Set.of("io.zookit.client")),
+            Map.entry("recipes", Set.of("io.zookit.client", "org.slf4j")),
             Map.entry(
                     "shell",
                     Set.of(

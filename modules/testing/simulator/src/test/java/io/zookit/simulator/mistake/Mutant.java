@@ -104,7 +104,7 @@ public enum Mutant {
     /** A recipe sends an oversized request forever. */
     RETRIES_WITHOUT_LIMIT,
     /** A listener receives its first value on the subscribing thread, concurrently with the second. */
-    FIRST_VALUE_DELIVERED_ON_THE_CALLING_THREAD,
+    LISTENER_CALLED_DURING_ITS_FIRST_CALL,
     /** After a lost response, publish takes another client's equal update for its own. */
     PUBLISH_TAKES_AN_EQUAL_WRITE_FOR_ITS_OWN,
 

@@ -24,17 +24,14 @@ public final class RecipeMistakes {
                     "failure.code() == ErrorCode.NODE_EXISTS")),
             Mutant.DONE_AFTER_CLOSE_DELETES_ANOTHER_CLAIM,
             List.of(
-                    edit("WorkQueue", "String marker = claim + \"-\"", "String marker = \"/recipes/claim-\""),
-                    edit("WorkQueue", "List.of(new Change.Delete(marker), ", "List.of("),
-                    edit("WorkQueue", "unresolved != null || !ended.get()", "item != null"),
-                    edit(
-                            "WorkQueue",
-                            "isAt(failure, ErrorCode.NO_NODE, marker)",
-                            "isAt(failure, ErrorCode.NO_NODE, claim)")),
+                    edit("Claim", "marker = path + \"-\"", "marker = \"/recipes/claim-\""),
+                    edit("Claim", "delete(marker, path, item)", "delete(path, item)"),
+                    edit("Claim", "hasMarker ? marker : path", "path"),
+                    edit("WorkQueue", "unresolved != null || !ended.get()", "claim != null")),
             Mutant.RETRIES_WITHOUT_LIMIT,
             List.of(edit("RetryLimit", "++attempts < ATTEMPTS_MAX", "++attempts > 0")),
-            Mutant.FIRST_VALUE_DELIVERED_ON_THE_CALLING_THREAD,
-            List.of(edit("Subscription", "client.later(subscription::read);", "subscription.read();")),
+            Mutant.LISTENER_CALLED_DURING_ITS_FIRST_CALL,
+            List.of(edit("ListenerCalls", "boolean busy = true;", "boolean busy = false;")),
             Mutant.PUBLISH_TAKES_AN_EQUAL_WRITE_FOR_ITS_OWN,
             List.of(edit("Configuration", " && Arrays.equals(change.apply(now.bytes()), wanted)", "")));
 

@@ -1,0 +1,101 @@
+package io.zookit.recipes;
+
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the application's listeners of one {@link Subscription}, one call at a time and in order. The subscribing thread
+ * makes the first call, so that it never waits for the callback thread, which makes all later calls. Only the newest
+ * value is kept for a listener that lags. Thread-safe.
+ *
+ * @param <T> the type of the value
+ */
+final class ListenerCalls<T> {
+    private final Client client;
+    private final Consumer<T> listener;
+    private final Consumer<ClientException> failed;
+    private volatile boolean closed;
+
+    // Guarded by this.
+    private @Nullable Runnable valueCall;
+    private @Nullable Runnable failureCall;
+    /** Whether a call is running or scheduled. The first call is due from the start. */
+    private boolean busy = true;
+
+    ListenerCalls(Client client, Consumer<T> listener, Consumer<ClientException> failed) {
+        this.client = client;
+        this.listener = listener;
+        this.failed = failed;
+    }
+
+    /** Calls the listener on this thread. The client logs its exception, like those of later calls. */
+    void first(T value) {
+        try {
+            listener.accept(value);
+        } catch (RuntimeException thrown) {
+            client.later(() -> {
+                throw thrown;
+            });
+        }
+        finished();
+    }
+
+    void next(T value) {
+        synchronized (this) {
+            valueCall = () -> listener.accept(value);
+        }
+        schedule();
+    }
+
+    void fail(ClientException failure) {
+        synchronized (this) {
+            failureCall = () -> failed.accept(failure);
+        }
+        schedule();
+    }
+
+    /** Discards the calls that have not started. */
+    void close() {
+        closed = true;
+    }
+
+    private void schedule() {
+        Runnable call = takeCall();
+        if (call != null) {
+            client.later(() -> run(call));
+        }
+    }
+
+    private synchronized @Nullable Runnable takeCall() {
+        if (busy) {
+            return null;
+        }
+        Runnable call = valueCall;
+        valueCall = null;
+        if (call == null) {
+            call = failureCall;
+            failureCall = null;
+        }
+        busy = call != null;
+        return call;
+    }
+
+    private void run(Runnable call) {
+        try {
+            if (!closed) {
+                call.run();
+            }
+        } finally {
+            finished();
+        }
+    }
+
+    private void finished() {
+        synchronized (this) {
+            busy = false;
+        }
+        schedule();
+    }
+}

@@ -1,0 +1,180 @@
+package io.zookit.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.client.Change;
+import io.zookit.client.Client;
+import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
+import io.zookit.model.Acl;
+import io.zookit.model.CreateMode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Counts the requests and bytes of one client of each recipe. Plain znodes represent the other participants and the items. */
+@Tag("slow")
+@ParameterizedClass
+@ValueSource(ints = {100, 1_000, 10_000})
+class RecipeCostTest {
+    private static final String PATH = "/recipe";
+    private static final String ID = new UUID(0, 0) + "-";
+    private static final int BATCH = 100;
+
+    @Parameter
+    int size;
+
+    private LocalServer server;
+    private FaultyLink link;
+    private Client client;
+    private Client others;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        server = new LocalServer(directory);
+        link = new FaultyLink(server.port());
+        client = link.client();
+        others = Client.connect(ClientOptions.of(server.connectString()));
+        others.blocking().create(PATH, null, CreateMode.PERSISTENT);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        others.close();
+        link.close();
+        server.close();
+    }
+
+    private void populate(IntFunction<String> name) {
+        for (int first = 0; first < size; first += BATCH) {
+            others.blocking()
+                    .multi(IntStream.range(first, first + BATCH)
+                            .<Change>mapToObj(i -> new Change.Create(
+                                    PATH + "/" + name.apply(i),
+                                    null,
+                                    CreateMode.PERSISTENT_SEQUENTIAL,
+                                    Acl.OPEN_UNSAFE,
+                                    0))
+                            .toList());
+        }
+    }
+
+    private void populate(String prefix) {
+        populate(i -> prefix);
+    }
+
+    private void assertCost(String operation, long requestsMax, long bytesMax, Executable use) throws Throwable {
+        long requestsBefore = link.requests();
+        long bytesBefore = link.bytes();
+        use.execute();
+        // This request follows those that the recipe has sent in the background.
+        client.blocking().sync("/");
+        long requests = link.requests() - requestsBefore - 1;
+        long bytes = link.bytes() - bytesBefore;
+        String cost = operation + " at size " + size + ": " + requests + " requests, " + bytes + " bytes";
+        System.out.println(cost);
+        assertTrue(requests <= requestsMax && bytes <= bytesMax, cost);
+    }
+
+    @Test
+    void workQueue() throws Throwable {
+        populate("item-");
+        WorkQueue queue = new WorkQueue(client, PATH);
+        assertCost("put", 3, 700, () -> queue.put(null));
+        assertCost(
+                "first take",
+                9,
+                1_800 + 19L * size,
+                () -> assertTrue(queue.take().done()));
+        assertCost("50 further takes", 50 * 9, 50 * 1_500, () -> {
+            for (int i = 0; i < 50; i++) {
+                assertTrue(queue.take().done());
+            }
+        });
+        others.blocking().deleteRecursively(PATH);
+        assertCost(
+                "take after others drained the queue",
+                45 + size / 50,
+                4_000 + 2L * size,
+                () -> assertEquals(Optional.empty(), queue.take(Duration.ZERO)));
+    }
+
+    @Test
+    void groupAndBalancer() throws Throwable {
+        populate("member-");
+        BlockingQueue<Object> sizes = new LinkedBlockingQueue<>();
+        assertCost(
+                "follow",
+                5 + size,
+                1_000 + 160L * size,
+                () -> Group.follow(client, PATH, members -> sizes.add(members.size()), sizes::add));
+        assertEquals(size, sizes.take());
+        assertCost("observe a join and a leave", 2, 500, () -> {
+            Group.Member member = Group.join(others, PATH, "name", "address").orElseThrow();
+            assertEquals(size + 1, sizes.take());
+            member.close();
+            assertEquals(size, sizes.take());
+        });
+        assertCost("join and observe it", 4, 700, () -> Group.join(client, PATH, "name", "address"));
+        Balancer balancer = Balancer.over(client, PATH, new Random(1), sizes::add);
+        assertCost("select a member", 0, 100, () -> assertTrue(balancer.next().isPresent()));
+    }
+
+    @Test
+    void lock() throws Throwable {
+        List.of("lock-", "__rlock__", "__READ__").forEach(suffix -> populate("read-" + ID + suffix));
+        assertCost("shared lock", 6, 2_500 + 190L * size, () -> Lock.shared(client, PATH)
+                .close());
+        assertCost(
+                "contended lock",
+                7,
+                2_500 + 190L * size,
+                () -> assertEquals(Optional.empty(), Lock.exclusive(client, PATH, Duration.ZERO)));
+    }
+
+    @Test
+    void election() throws Throwable {
+        populate("candidate-" + ID);
+        assertCost("candidacy", 7, 1_500 + 61L * size, () -> {
+            try (Election candidate = Election.join(client, PATH, "name")) {
+                assertFalse(candidate.awaitLead(Duration.ZERO));
+            }
+        });
+    }
+
+    @Test
+    void barrier() throws Throwable {
+        populate("in-" + ID);
+        populate(i -> "out-in-%s%010d-%s".formatted(ID, i, ID));
+        assertCost("last to enter and leave", 13, 3_000 + 375L * size, () -> Barrier.enter(client, PATH, size + 1)
+                .leave());
+    }
+
+    @Test
+    void configurationAndNumbers() throws Throwable {
+        for (int i = 0; i < size; i++) {
+            Configuration.follow(others, PATH, data -> {}, failure -> {});
+        }
+        assertCost("publish", 2, 400, () -> Configuration.publish(client, PATH, old -> new byte[1]));
+        assertCost("next number", 1, 250, () -> Numbers.next(client, PATH));
+    }
+}

@@ -1,0 +1,152 @@
+package io.zookit.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.client.BlockingClient;
+import io.zookit.client.Client;
+import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
+import io.zookit.localserver.LocalServer;
+import io.zookit.model.CreateMode;
+import io.zookit.model.ErrorCode;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The order of items, and queues at their quota. */
+@Tag("slow")
+class WorkQueueTest {
+    private static final String LIMITS = "/zookeeper/quota/queue/zookeeper_limits";
+
+    private LocalServer server;
+    private Client client;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        server = new LocalServer(directory, Map.of("enforceQuota", "true"));
+        client = Client.connect(ClientOptions.of(server.connectString()));
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        server.close();
+    }
+
+    private static byte[] quota(String limit) {
+        return ("count=-1,bytes=-1=;" + limit).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns a queue that holds the items 0 to 2 and refuses another. */
+    private WorkQueue fullQueue(String limit) {
+        BlockingClient zk = client.blocking();
+        zk.create("/queue", null, CreateMode.PERSISTENT);
+        zk.createWithParents(LIMITS, quota(limit), CreateMode.PERSISTENT);
+        zk.create(
+                "/zookeeper/quota/queue/zookeeper_stats",
+                "count=0,bytes=0".getBytes(StandardCharsets.UTF_8),
+                CreateMode.PERSISTENT);
+        WorkQueue queue = filled();
+        assertEquals(
+                ErrorCode.QUOTA_EXCEEDED,
+                assertThrows(ClientException.class, () -> queue.put(new byte[1]))
+                        .code());
+        return queue;
+    }
+
+    private WorkQueue filled() {
+        WorkQueue queue = new WorkQueue(client, "/queue");
+        for (byte i = 0; i < 3; i++) {
+            queue.put(new byte[] {i});
+        }
+        return queue;
+    }
+
+    private static void assertDrains(WorkQueue queue, int... expected) throws InterruptedException {
+        for (int number : expected) {
+            WorkQueue.Item item = queue.take();
+            assertEquals(number, item.data()[0]);
+            assertTrue(item.done());
+        }
+        assertEquals(Optional.empty(), queue.take(Duration.ZERO));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"countHardLimit=5", "byteHardLimit=3"})
+    void aFullQueueDrains(String limit) throws Exception {
+        assertDrains(fullQueue(limit), 0, 1, 2);
+    }
+
+    @Test
+    void consumersOfAFullQueueTakeTurns() throws Exception {
+        WorkQueue queue = fullQueue("countHardLimit=5");
+        WorkQueue.Item first = queue.take();
+        assertEquals(
+                List.of("claim"), client.blocking().children("/queue/item-0000000001"), "all releases use this name");
+        assertEquals(Optional.empty(), queue.take(Duration.ZERO));
+        first.close();
+        WorkQueue.Item second = queue.take();
+        assertFalse(first.done());
+        assertTrue(second.done());
+    }
+
+    @Test
+    void aQuotaWithoutAnyCapacityIsReported() throws Exception {
+        WorkQueue queue = fullQueue("countHardLimit=5");
+        client.blocking().set(LIMITS, quota("countHardLimit=4"), Client.ANY_VERSION);
+        assertEquals(
+                ErrorCode.QUOTA_EXCEEDED,
+                assertThrows(ClientException.class, () -> queue.take(Duration.ZERO))
+                        .code());
+        client.blocking().set(LIMITS, quota("countHardLimit=5"), Client.ANY_VERSION);
+        assertDrains(queue, 0, 1, 2);
+    }
+
+    @Test
+    void aFullQueueSurvivesTheLossOfEachResponse() throws Exception {
+        WorkQueue queue = fullQueue("countHardLimit=5");
+        boolean broken = true;
+        for (int step = 0; broken; step++) {
+            try (BreakingLink link = new BreakingLink(server.port(), BreakingLink.Loss.ANSWER, step)) {
+                WorkQueue.Item item = new WorkQueue(link.client(), "/queue").take();
+                assertEquals(step, item.data()[0]);
+                assertTrue(item.done());
+                broken = link.hasBroken();
+            }
+            queue.put(new byte[] {(byte) (step + 3)});
+            client.blocking().sync("/");
+        }
+    }
+
+    @Test
+    void aReleasedItemPrecedesNewerOnes() throws Exception {
+        WorkQueue queue = filled();
+        WorkQueue.Item first = queue.take();
+        assertTrue(queue.take().done());
+        first.close();
+        assertDrains(queue, 0, 2);
+    }
+
+    @Test
+    void theListingOfARemovedQueueDoesNotReorderItsSuccessor() throws Exception {
+        WorkQueue queue = filled();
+        assertTrue(queue.take().done());
+        assertTrue(queue.take().done());
+        client.blocking().deleteRecursively("/queue");
+        filled();
+        assertDrains(queue, 0, 1, 2);
+    }
+}
