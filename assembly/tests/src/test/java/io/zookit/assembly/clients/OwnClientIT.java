@@ -3,6 +3,7 @@ package io.zookit.assembly.clients;
 import static io.zookit.assembly.fixture.Client.bytes;
 import static io.zookit.assembly.fixture.Client.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +32,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
+import io.zookit.recipes.Group;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +157,7 @@ class OwnClientIT {
 
             sinceVersion5(client, minor >= 5);
             sinceVersion6(client, minor >= 6);
+            followAWatchedGroup(client);
             if (minor >= 7) {
                 assertTrue(zk.identities().stream().anyMatch(id -> id.scheme().equals("digest")));
             } else {
@@ -162,6 +165,21 @@ class OwnClientIT {
             }
             zk.delete("/a", 2);
             assertRefused(ErrorCode.NO_NODE, "/a", zk, each -> each.get("/a"));
+        }
+    }
+
+    /** On ZooKeeper 3.6 to 3.8, the application's watch would replace a recursive watch of the group. */
+    private static void followAWatchedGroup(Client client) throws InterruptedException {
+        client.blocking().create("/group", null, CreateMode.PERSISTENT);
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        try (Group group = Group.follow(client, "/group", seen::add, seen::add)) {
+            assertEquals(Map.of(), seen.take());
+            client.blocking().get("/group", event -> {});
+            Group.join(client, "/group", "name", "address").orElseThrow();
+            while (group.members().isEmpty()) {
+                assertInstanceOf(Map.class, seen.poll(Running.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            }
+            assertEquals(Map.of("name", "address"), group.members());
         }
     }
 

@@ -41,8 +41,7 @@ final class Cleanup {
                 .whenComplete((deleted, failure) -> {
                     if (deletes.size() > 1 && Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
                         // An operator may have deleted some of the znodes, which fails the multi. Delete the unique
-                        // paths one
-                        // by one.
+                        // paths one by one.
                         unique.forEach(path -> delete(client, List.of(path)));
                     }
                 });

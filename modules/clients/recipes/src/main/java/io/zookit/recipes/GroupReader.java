@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
+import io.zookit.client.WatchType;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,10 @@ import org.slf4j.LoggerFactory;
  * Keeps a copy of a group's members. A persistent recursive watch names each member that changes, so only that member is
  * read. Such a watch misses the changes during a disconnect, so all members are read after a reconnect.
  *
- * <p>If the server does not accept the watch, as Apache ZooKeeper before 3.6, all members are read after each change.
+ * <p>Servers withhold the events of a member that the client may not read. A persistent watch on the group's znode still
+ * reports that its children have changed, and all members are then read.
+ *
+ * <p>If the server does not support both watches, as Apache ZooKeeper before 3.9, all members are read after each change.
  */
 final class GroupReader implements Subscription.Reader<SortedMap<String, String>> {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReader.class);
@@ -41,6 +45,8 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
 
     private Watch watch = Watch.NONE;
     private boolean needsFullRead = true;
+    /** Whether a member's event has explained the CHILDREN_CHANGED event that follows it. */
+    private boolean expectsChildrenEvent;
 
     GroupReader(Client client, String path) {
         this.client = client.direct();
@@ -52,15 +58,24 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
         if (event.type() == WatchEvent.Type.PERSISTENT_WATCH_REMOVED) {
             watch = Watch.NONE;
         }
+        if (event.type() == WatchEvent.Type.CHILDREN_CHANGED && expectsChildrenEvent) {
+            expectsChildrenEvent = false;
+            return false;
+        }
         if (event.path().equals(path)) {
             needsFullRead = true;
             return true;
         }
-        return ZnodePath.parent(event.path()).equals(path) && changedNames.add(ZnodePath.name(event.path()));
+        if (!ZnodePath.parent(event.path()).equals(path)) {
+            return false;
+        }
+        expectsChildrenEvent = event.type() != WatchEvent.Type.DATA_CHANGED;
+        return changedNames.add(ZnodePath.name(event.path()));
     }
 
     @Override
     public boolean reconnected() {
+        expectsChildrenEvent = false;
         needsFullRead |= watch == Watch.RECURSIVE;
         return needsFullRead;
     }
@@ -79,7 +94,7 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
             case ONE_TIME ->
                 CompletableFuture.allOf(ifExists(client.stat(path, watcher)), ifExists(client.children(path, watcher)));
             case NONE ->
-                client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher)
+                setPersistentWatches(watcher)
                         .thenRun(() -> watch = Watch.RECURSIVE)
                         .exceptionallyCompose(failure -> {
                             LOG.info(
@@ -90,6 +105,19 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
                             return setWatch(watcher);
                         });
         };
+    }
+
+    /**
+     * Fails on ZooKeeper 3.6 to 3.8, where any other watch of the session on the same path would silently replace the
+     * recursive one. Those versions reject the watch type in {@code checkWatches}.
+     */
+    private CompletableFuture<String> setPersistentWatches(Consumer<WatchEvent> watcher) {
+        return client.checkWatches(path, WatchType.PERSISTENT_RECURSIVE)
+                .exceptionallyCompose(failure -> Backoff.hasCode(failure, ErrorCode.NO_WATCHER)
+                        ? CompletableFuture.completedFuture(path)
+                        : CompletableFuture.failedFuture(failure))
+                .thenCompose(supported -> client.watch(path, WatchMode.PERSISTENT, watcher))
+                .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher));
     }
 
     /** The group's znode may be missing: servers delete it some time after the last member has left. */

@@ -124,7 +124,7 @@ class RecipeCostTest {
         BlockingQueue<Object> sizes = new LinkedBlockingQueue<>();
         assertCost(
                 "follow",
-                5 + size,
+                6 + size,
                 1_000 + 160L * size,
                 () -> Group.follow(client, PATH, members -> sizes.add(members.size()), sizes::add));
         assertEquals(size, sizes.take());
@@ -133,6 +133,17 @@ class RecipeCostTest {
             assertEquals(size + 1, sizes.take());
             member.close();
             assertEquals(size, sizes.take());
+        });
+        Client twoMembers = Client.connect(ClientOptions.of(server.connectString()));
+        for (int i = 1; i <= 2; i++) {
+            Group.join(twoMembers, PATH, "name" + i, "address");
+            assertEquals(size + i, sizes.take());
+        }
+        assertCost("observe the end of a session", 2, 500, () -> {
+            twoMembers.close();
+            for (Object seen = sizes.take(); !seen.equals(size); seen = sizes.take()) {
+                assertEquals(size + 1, seen);
+            }
         });
         assertCost("join and observe it", 4, 700, () -> Group.join(client, PATH, "name", "address"));
         Balancer balancer = Balancer.over(client, PATH, new Random(1), sizes::add);

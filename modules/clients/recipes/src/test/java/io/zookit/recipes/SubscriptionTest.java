@@ -9,9 +9,12 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchType;
 import io.zookit.localserver.LocalServer;
+import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
+import io.zookit.model.Permissions;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -164,6 +167,30 @@ class SubscriptionTest {
             assertEquals(Map.of("second", "two"), group.members());
         }
         assertEquals(0, ends.size());
+    }
+
+    /** Servers withhold the events of a znode that the client may not read. */
+    @Test
+    void aGroupReportsAnUnreadableMember() throws Exception {
+        Group.follow(client, "/group", members -> {}, ends::add);
+        Group.join(client, "/group", "readable", "one").orElseThrow();
+        List<Acl> unreadable = List.of(new Acl(Permissions.ADMIN, Id.ANYONE));
+        client.blocking().create("/group/hidden", null, CreateMode.EPHEMERAL, unreadable, 0);
+        ClientException failure = ends.take();
+        assertEquals(ErrorCode.NO_AUTH, failure.code());
+        assertEquals("/group/hidden", failure.path());
+    }
+
+    @Test
+    void aGroupDropsAMemberThatBecameUnreadableBeforeItLeft() throws Exception {
+        Group.Member member = Group.join(client, "/group", "first", "one").orElseThrow();
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        Group.follow(client, "/group", seen::add, seen::add);
+        assertEquals(Map.of("first", "one"), seen.take());
+        client.blocking()
+                .setAccessList("/group/first", List.of(new Acl(Permissions.ADMIN, Id.ANYONE)), Client.ANY_VERSION);
+        member.close();
+        assertEquals(Map.of(), seen.take());
     }
 
     @Test

@@ -115,9 +115,12 @@ class WorkQueueTest {
         assertDrains(queue, 0, 1, 2);
     }
 
-    @Test
-    void aFullQueueSurvivesTheLossOfEachResponse() throws Exception {
+    /** With a limit of 6, the claim and its marker fill the quota before they are sent again. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void aFullQueueSurvivesTheLossOfEachResponse(int limit) throws Exception {
         WorkQueue queue = fullQueue("countHardLimit=5");
+        client.blocking().set(LIMITS, quota("countHardLimit=" + limit), Client.ANY_VERSION);
         boolean broken = true;
         for (int step = 0; broken; step++) {
             try (BreakingLink link = new BreakingLink(server.port(), BreakingLink.Loss.ANSWER, step)) {
