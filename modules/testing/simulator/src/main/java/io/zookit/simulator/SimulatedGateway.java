@@ -79,6 +79,12 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         openedMicros = world.agenda.nowMicros();
     }
 
+    /** Starts a planned move. */
+    void moveTo(SimulatedServer target) {
+        relay.move(target, now());
+        scheduleTick();
+    }
+
     @Override
     public void received(ClientFrame frame) {
         takeFrames(ByteBuffer.wrap(codec.request(frame)), each -> {

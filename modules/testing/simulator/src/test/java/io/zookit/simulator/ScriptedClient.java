@@ -28,6 +28,9 @@ final class ScriptedClient {
     private long sessionId;
     private long lastZxid;
     private int lastXid;
+    private int watchEvents;
+    private boolean usesGateway;
+    private @Nullable SimulatedGateway gateway;
 
     /** A request, and its response once that has arrived. */
     final class Call {
@@ -55,6 +58,25 @@ final class ScriptedClient {
         this.number = number;
         this.timeoutMillis = timeoutMillis;
         world.again(() -> 1_000L * timeoutMillis / PINGS_PER_TIMEOUT, () -> false, this::ping);
+    }
+
+    /** Makes later connections pass through a gateway. */
+    ScriptedClient throughGateway() {
+        usesGateway = true;
+        return this;
+    }
+
+    /** Makes the gateway start a planned move. */
+    void startMove(long serverId) {
+        Objects.requireNonNull(gateway).moveTo(world.server(serverId));
+    }
+
+    boolean hasMoved() {
+        return world.gateways.hasMoved(sessionId);
+    }
+
+    int watchEvents() {
+        return watchEvents;
     }
 
     /** Sends a connect request. The previous connection is abandoned, which its server does not notice. */
@@ -121,6 +143,11 @@ final class ScriptedClient {
         complete(startSet(path, value));
     }
 
+    /** Sets a one-time data watch. */
+    void watch(String path) {
+        complete(send(new ClientOperation.Read(path, true)));
+    }
+
     /** Reads the latest value of a znode. */
     String syncAndRead(String path) {
         complete(send(new ClientOperation.Sync()));
@@ -154,11 +181,18 @@ final class ScriptedClient {
         private boolean refused;
 
         Line(long serverId) {
-            ServerProcess process = cluster.process(serverId);
-            connection = world.network.connect(
-                    world.options.servers(), world.server(serverId).machine());
+            int machine = world.options.servers();
+            SimulatedServer server = world.server(serverId);
+            connection = world.network.connect(machine, usesGateway ? machine : server.machine());
             connection.setDialerEndpoint(this);
-            process.enter(() -> process.replica().accept(number, connection));
+            if (usesGateway) {
+                gateway =
+                        new SimulatedGateway(world, world.chance.named("gateway"), machine, number, connection, server);
+                connection.setAcceptorEndpoint(gateway);
+            } else {
+                ServerProcess process = cluster.process(serverId);
+                process.enter(() -> process.replica().accept(number, connection));
+            }
             send(new ClientFrame.Connect(sessionId, lastZxid, timeoutMillis));
         }
 
@@ -176,6 +210,8 @@ final class ScriptedClient {
                 sessionId = response.sessionId();
                 connected = sessionId != 0;
                 refused = !connected;
+            } else if (frame instanceof ClientFrame.Event) {
+                watchEvents++;
             } else if (frame instanceof ClientFrame.Ping) {
                 grantsLease(pingsSentMicros.remove());
             } else if (frame instanceof ClientFrame.Reply reply) {

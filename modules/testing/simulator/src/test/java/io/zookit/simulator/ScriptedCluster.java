@@ -139,6 +139,14 @@ final class ScriptedCluster {
         return new ScriptedClient(this, world, CLIENT, timeoutMillis).connectTo(serverId);
     }
 
+    /** Opens a session through a gateway, which starts with the given server. */
+    ScriptedClient connectThroughGateway(long serverId) {
+        // A gateway passes raw responses to this client number.
+        return new ScriptedClient(this, world, FollowingClient.NUMBER, SESSION_MILLIS)
+                .throughGateway()
+                .connectTo(serverId);
+    }
+
     /** Opens a session that may reconfigure the ensemble. */
     ScriptedClient connectOperator(long serverId) {
         return new ScriptedClient(this, world, Access.OPERATOR, SESSION_MILLIS).connectTo(serverId);

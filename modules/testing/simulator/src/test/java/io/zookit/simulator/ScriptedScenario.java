@@ -17,6 +17,7 @@ public enum ScriptedScenario {
             SessionScripts::strandedWriteArrivesAfterAMove, Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER, "I28"),
     STRANDED_WRITE_IS_NOT_RETRIED_AFTER_A_MOVE(
             SessionScripts::strandedWriteIsNotRetriedAfterAMove, Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE, "I28"),
+    EVENT_ARRIVES_DURING_A_MOVE(SessionScripts::eventArrivesDuringAMove, Mutant.MOVE_IGNORES_THE_LATER_CURSOR, "I18"),
     LEADER_LACKS_A_PROTOCOL_EXTENSION(
             MixedEnsembleScripts::leaderLacksAProtocolExtension, Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER, "I30"),
     RECONNECT_DURING_A_SESSION_UPGRADE(

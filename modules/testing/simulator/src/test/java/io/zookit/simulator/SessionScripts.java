@@ -31,6 +31,34 @@ final class SessionScripts {
         cluster.recover();
     }
 
+    /** The old member delivers an event while a move waits for the disks. The new member does not replay that change. */
+    static void eventArrivesDuringAMove(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient writer = cluster.connect(3);
+        ScriptedClient client = cluster.connectThroughGateway(1);
+        client.create("/a");
+        client.watch("/a");
+
+        cluster.block(3, 1);
+        writer.set("/a", "first");
+        cluster.stallDisk(2);
+        cluster.stallDisk(3);
+        client.startMove(2);
+        cluster.runFor(SETTLE_MILLIS);
+        cluster.confirm("the move starts before the event", client.watchEvents() == 0);
+        cluster.unblock(3, 1);
+        cluster.await("the event arrives", () -> client.watchEvents() == 1);
+        client.watch("/a");
+        cluster.confirm("the old member has set the next watch", !client.hasMoved());
+
+        cluster.recover();
+        cluster.await("the session moves", client::hasMoved);
+        client.syncAndRead("/a");
+        cluster.require("I18", "the change is reported once", client.watchEvents() == 1);
+        client.set("/a", "second");
+        cluster.require("I18", "the next change is reported", client.watchEvents() == 2);
+    }
+
     /** A leader that was replaced without noticing renews no lease, because its successor expires the session. */
     static void replacedLeaderRenewsNoLease(Builder ensemble) {
         ScriptedCluster cluster = ensemble.start();

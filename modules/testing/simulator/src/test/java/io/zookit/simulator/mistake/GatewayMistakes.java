@@ -65,9 +65,6 @@ public final class GatewayMistakes {
                     Mutant.MOVE_REPEATS_A_LISTING_IN_THE_PRESENT,
                     List.of(new Edit("session-moves", "EarlierTree", "changedIn(asParent(path));", "Map.of();"))),
             Map.entry(
-                    Mutant.MOVE_IGNORES_THE_LATER_CURSOR,
-                    List.of(new Edit("session-moves", "MoveReplay", "replay.skipTo(request);", ""))),
-            Map.entry(
                     Mutant.RELAY_RENEWS_A_FROZEN_CLIENT,
                     List.of(new Edit(
                             "relay",
