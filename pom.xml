@@ -908,7 +908,7 @@
                 <zookit.differential.together>true</zookit.differential.together>
             </properties>
         </profile>
-        <!-- A test that -Dtest or -Dit.test names runs in any tier. -->
+        <!-- A test that -Dtest names runs in any tier. -->
         <profile>
             <id>selected-tests</id>
             <activation>
@@ -920,6 +920,7 @@
                 <zookit.excludedTags/>
             </properties>
         </profile>
+        <!-- A test that -Dit.test names does not need the tag "premerge". -->
         <profile>
             <id>selected-integration-tests</id>
             <activation>

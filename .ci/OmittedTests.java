@@ -49,7 +49,8 @@ final class OmittedTests {
         omitted.forEach(
                 (selection, classes) -> System.out.println("  " + selection + ": " + String.join(" ", classes)));
         System.out.println(
-                "To run one line, pass its first two words to .ci/test. -Pfull runs all but the endurance test.");
+                "To run one line, pass its first two words to .ci/test. -Pfull runs all, with more fuzzer inputs.");
+        System.out.println("EnduranceIT runs only with -Psoak.");
         if (!withSkips.isEmpty()) {
             System.out.println(
                     "Some tests were skipped, for the reasons in the reports of: " + String.join(" ", withSkips));

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Lints the tracked shell scripts, the GitHub workflow and the JavaScript, with ShellCheck, actionlint and Node.js. A linter that cannot run is
+# Lints the tracked shell scripts, the GitHub workflow and the JavaScript, with ShellCheck, actionlint and Node.js. A missing program is
 # recorded in target/omitted-linters.txt, which the pre-merge tier prints at its end and .ci/run refuses.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -39,11 +39,13 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's Java client, unchanged, against one server that all tests share; each test has a znode of its own. */
+@Tag("premerge")
 public class ApacheClientIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 

@@ -17,10 +17,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that are confined to a part of the tree. */
+@Tag("premerge")
 class ChrootIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 

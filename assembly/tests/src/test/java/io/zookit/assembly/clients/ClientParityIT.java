@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Runs the same application scenarios on Zookit's client and on Apache's client with Curator. */
 @ParameterizedClass
 @EnumSource(ClientLibrary.class)
+@Tag("premerge")
 class ClientParityIT {
     private static final Duration GRANTED = Duration.ofSeconds(12);
     private static final Duration REQUESTED = GRANTED.multipliedBy(10);

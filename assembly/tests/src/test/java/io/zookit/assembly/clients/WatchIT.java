@@ -31,11 +31,13 @@ import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a watch promises, seen through Apache's client. */
+@Tag("premerge")
 public class WatchIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 

@@ -17,10 +17,12 @@ import java.util.concurrent.TimeUnit;
 import org.I0Itec.zkclient.IZkDataListener;
 import org.I0Itec.zkclient.ZkClient;
 import org.I0Itec.zkclient.exception.ZkNodeExistsException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client called zkclient, older than Curator and still in many programs: listeners that renew their watches. */
+@Tag("premerge")
 class ZkclientIT {
     @TempDir
     Path directory = Path.of("");

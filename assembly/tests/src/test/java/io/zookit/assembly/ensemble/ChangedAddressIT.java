@@ -10,12 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members whose addresses change while their names stay, as those of pods do with each start. */
 @Timeout(300)
+@Tag("premerge")
 class ChangedAddressIT {
     private static final int MEMBERS = 3;
 

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's client says which ensemble it looks for. */
+@Tag("premerge")
 class EnsembleNameIT {
     /** Without an answer, so that its library goes on to the next server of its connect string. */
     @Test

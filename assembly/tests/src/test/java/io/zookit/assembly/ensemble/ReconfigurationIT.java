@@ -19,6 +19,7 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class ReconfigurationIT {
     }
 
     @Test
+    @Tag("premerge")
     void promotingAnObserverAndRemovingAVoterNotifiesWatchers() throws Exception {
         try (Ensemble ensemble = fourOfWhichThreeAreMembers().startAll();
                 Client client = ensemble.clientWithout(ensemble.member(4))) {

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Random;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 in the middle of concurrent writes, again and again on the same data. */
+@Tag("premerge")
 class KillIT {
     private static final int ROUNDS = Integer.getInteger("zookit.killRounds", 20);
     private static final int WRITERS = 4;

@@ -19,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests and responses that together exceed the memory of a gateway, which has 24 MB for them. */
+@Tag("premerge")
 class GatewayBurstsIT {
     private static final int CLIENTS = 40;
     private static final int STALLED_SENDERS = 10;

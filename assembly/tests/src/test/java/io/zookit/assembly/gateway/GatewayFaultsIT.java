@@ -26,6 +26,7 @@ import java.util.stream.LongStream;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * number of each fault, and {@code zookit.gateway.outages} their kinds.
  * With {@code zookit.gateway.route=direct} or {@code apache}, the clients use no gateway, and the test only prints its figures.
  */
+@Tag("premerge")
 class GatewayFaultsIT {
     private static final int ROUNDS = Integer.getInteger("zookit.gateway.rounds", 1);
     private static final String ROUTE = System.getProperty("zookit.gateway.route", "gateway");

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The startup notification for which the gateway's systemd unit waits. */
+@Tag("premerge")
 class GatewayUnitIT {
     @TempDir
     Path directory = Path.of("");

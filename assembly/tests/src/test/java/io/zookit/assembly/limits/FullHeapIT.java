@@ -39,6 +39,7 @@ import org.apache.zookeeper.KeeperException.MarshallingErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,6 +187,7 @@ class FullHeapIT {
     }
 
     @Test
+    @Tag("premerge")
     void theVoterWithTheSmallestHeapSetsTheLimit() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
                 .with("tickTime=2000", "forceSync=no")
@@ -311,6 +313,7 @@ class FullHeapIT {
     }
 
     @Test
+    @Tag("premerge")
     void aMultiThatExpandsBeyondTheHeapIsRefusedAndASmallerOneSucceeds() throws Exception {
         try (Server server = Server.start(
                         Distribution.built(),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
@@ -13,6 +14,7 @@ import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.PipelinedSession;
 import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
 import java.net.Socket;
@@ -73,6 +75,9 @@ class HeapEstimatesIT {
     @ParameterizedTest
     @ValueSource(strings = {"Serial", "Parallel", "G1", "Z", "Shenandoah"})
     void eachEstimateIsCloseToTheLiveHeapAndAFullServerStaysUp(String collector) throws Exception {
+        List<String> probe =
+                List.of(System.getProperty("java.home") + "/bin/java", "-XX:+Use" + collector + "GC", "-version");
+        assumeTrue(ToolRun.of(directory, Map.of(), probe).exitCode() == 0, "this JDK lacks the collector " + collector);
         try (Server started = Server.start(
                         Distribution.built(),
                         directory,

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ class MigrationIT {
 
     @ParameterizedTest
     @MethodSource("io.zookit.assembly.fixture.ApacheServer#versions")
+    @Tag("premerge")
     void rollingRestartMigratesFromApacheAndBack(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)
                         .ofVersion(version)

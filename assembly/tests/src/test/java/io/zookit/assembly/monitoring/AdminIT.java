@@ -28,10 +28,12 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The admin commands of running servers over HTTP. */
+@Tag("premerge")
 class AdminIT {
     private static final Pattern LINK = Pattern.compile("<a href=\"(/commands/\\w+)\">");
     private static final Pattern FIELD = Pattern.compile("(?m)^  \"([^\"]+)\" : ");

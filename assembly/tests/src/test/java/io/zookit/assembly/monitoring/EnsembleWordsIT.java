@@ -18,6 +18,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the servers of an ensemble say when they are asked, beside those of an ensemble of Apache ZooKeeper, for which monitoring was
  * written: two voters and an observer each, asked as leader, follower and observer.
  */
+@Tag("premerge")
 class EnsembleWordsIT {
     private static final List<String> ROLES = List.of("leader", "follower", "observer");
     private static final int OBSERVER = 3;

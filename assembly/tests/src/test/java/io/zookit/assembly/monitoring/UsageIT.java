@@ -18,10 +18,12 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who asks a running server for most, and what a limit for a path does to clients. */
+@Tag("premerge")
 class UsageIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final int REQUESTS = 40;

@@ -26,6 +26,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The four-letter words beside those of Apache ZooKeeper, which monitoring was written for: both servers get the same requests, and
  * are compared line by line in everything but the values that differ by nature.
  */
+@Tag("premerge")
 class WordsIT {
     private static final String ALLOW_ALL = "4lw.commands.whitelist=*";
     private static final int DIGEST_INTERVAL = 128;

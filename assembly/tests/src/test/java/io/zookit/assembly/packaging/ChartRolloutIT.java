@@ -7,6 +7,7 @@ import io.zookit.assembly.fixture.Documents;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart refuses an upgrade that would restart a ready pod while another one is unready. */
 @Timeout(120)
+@Tag("premerge")
 class ChartRolloutIT {
     private final KubernetesApi api;
 

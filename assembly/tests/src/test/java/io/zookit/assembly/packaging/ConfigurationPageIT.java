@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of all keys is what the built distribution says of itself. */
+@Tag("premerge")
 class ConfigurationPageIT {
     @TempDir
     Path directory = Path.of("");

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** The Helm chart: what it renders, and what its pods do. */
 @Timeout(600)
+@Tag("premerge")
 class HelmChartIT {
     @TempDir
     Path directory = Path.of("");

@@ -25,10 +25,12 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The entry points of the images, with the variables of those that they stand in for, on directories of the test. */
+@Tag("premerge")
 class ImageEntryIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final Path IMAGE = DISTRIBUTION.directory().resolve("image");

@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user's own distribution, made from ours by a list. */
+@Tag("premerge")
 class AssembleIT {
     private static final List<String> SMALL = List.of(
             "# small",

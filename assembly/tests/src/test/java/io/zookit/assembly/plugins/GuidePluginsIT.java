@@ -15,10 +15,12 @@ import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles and runs the plugins that the authentication and authorization guides show. */
+@Tag("premerge")
 class GuidePluginsIT {
     @TempDir
     Path directory = Path.of("");

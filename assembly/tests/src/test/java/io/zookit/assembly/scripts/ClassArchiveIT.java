@@ -16,10 +16,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of classes, by which the second start of an unpacked distribution is shorter than the first. */
+@Tag("premerge")
 class ClassArchiveIT {
     @TempDir
     Path directory = Path.of("");

@@ -23,10 +23,12 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble on one machine by one command: zkCluster.sh. */
+@Tag("premerge")
 class ClusterScriptIT {
     private static final int SERVERS = 3;
 

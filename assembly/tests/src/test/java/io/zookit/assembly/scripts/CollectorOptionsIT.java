@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The collector options that zkServer.sh and zkGateway.sh choose, as the JVM reports them. */
+@Tag("premerge")
 class CollectorOptionsIT {
     private static final String CHOSEN = "-XX:MaxNewSize=" + (96 << 20) + " ";
 

@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts and classes of Apache ZooKeeper that jobs and people call, beside the server and the command line for clients. */
+@Tag("premerge")
 class OldNamesIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final String JAVA =

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts with what an operator has around them: variables, links, files saved on another system, and a user with few rights. */
+@Tag("premerge")
 class ScriptSurroundingsIT {
     private final Distribution distribution = Distribution.built();
 

@@ -26,12 +26,14 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's Java client by SASL, with passwords and with tickets of a Kerberos server. */
 @Timeout(300)
+@Tag("premerge")
 class SaslClientsIT {
     private static final String SERVICE = "zookeeper/localhost";
 

@@ -21,6 +21,7 @@ import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class SecureMembersIT {
 
     /** A new server has a certificate for its own host, which stands in no server line before it is one of the members. */
     @Test
+    @Tag("premerge")
     void aServerJoinsWithACertificateForItsOwnHost() throws Exception {
         String address = "127.0.0.2";
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 4)

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The ports for metrics and admin commands by TLS, under the keys of Apache ZooKeeper. */
+@Tag("premerge")
 class SecurePortsIT {
     @TempDir
     Path directory = Path.of("");

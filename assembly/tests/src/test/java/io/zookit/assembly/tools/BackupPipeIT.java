@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups through standard input and output. */
+@Tag("premerge")
 class BackupPipeIT {
     @TempDir
     Path directory = Path.of("");

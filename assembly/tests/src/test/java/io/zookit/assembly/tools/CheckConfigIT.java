@@ -20,6 +20,7 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.apache.zookeeper.common.X509Util;
 import org.apache.zookeeper.server.persistence.SnapStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code zkTool.sh check-config} with the distribution's plugins. */
 @Timeout(120)
+@Tag("premerge")
 class CheckConfigIT {
     @TempDir
     Path directory = Path.of("");

@@ -18,10 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** zkCli.sh at a terminal, which the program {@code script} plays. */
+@Tag("premerge")
 class TerminalIT {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
     private static final int MANY = 25;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Opens data that each release has written. An archive holds the data directories of three killed members, and the tree
  * that they served. {@code -Dzookit.recordRelease=true} creates a missing archive by running that release.
  */
+@Tag("premerge")
 class ReleasedDataIT {
     private static final String TREE = "tree.txt";
     private static final int ZNODES = 100;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs plugins that were compiled against the previous release in this build. */
+/** Runs plugins that were compiled against 1.0.0, the first release with a stable SPI. */
 @Timeout(900)
 class ReleasedPluginsIT {
     private static final byte[] DATA = Client.bytes("kept");
@@ -53,7 +53,7 @@ class ReleasedPluginsIT {
     @Test
     void theStandardPluginsOfTheReleaseServeClients() throws Exception {
         Distribution kit = withPluginsOf(
-                Release.previous().distribution(),
+                Release.BUILD_5.distribution(),
                 "storage-mapdb",
                 "auth-digest",
                 "auth-world",
@@ -67,7 +67,7 @@ class ReleasedPluginsIT {
 
     @Test
     void theStorageThatTheReleaseGeneratesIsReadAndPurgedByItsServer() throws Exception {
-        Distribution release = Release.previous().distribution();
+        Distribution release = Release.BUILD_5.distribution();
         ToolRun.tool(release, directory, Map.of(), "plugin", "new", "storage", "journal")
                 .expect(0);
         Distribution kit = withPluginsOf(release);

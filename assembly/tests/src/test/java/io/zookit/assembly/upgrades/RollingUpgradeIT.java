@@ -18,11 +18,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Upgrades an ensemble from the previous release and downgrades it again, under the load and the checks of the fault suite. */
+@Tag("premerge")
 class RollingUpgradeIT {
     private static final int LEDGER_CLIENTS = 2;
 
@@ -55,24 +59,31 @@ class RollingUpgradeIT {
         Member first = run.ensemble().awaitFollower();
         remaining.remove(first);
         replace(run, first, target);
-        assertStatusShowsTwoBuilds(run.ensemble(), first);
+        assertStatusShowsEachVersion(run.ensemble(), first);
         run.execute(FaultStep.untilProgress(new Fault(Fault.Kind.KILL, Fault.Target.LEADER)));
         for (Member member : remaining) {
             replace(run, member, target);
         }
     }
 
-    private static void assertStatusShowsTwoBuilds(Ensemble ensemble, Member replaced) throws Exception {
+    private static void assertStatusShowsEachVersion(Ensemble ensemble, Member replaced) throws Exception {
         ensemble.awaitServes(replaced.id());
         String status = ToolRun.tool(Path.of("."), Map.of(), "status", "--timeout", "20", ensemble.connectString())
                 .text();
-        long versions = Pattern.compile("\\S+-zookit-\\S+")
-                .matcher(status)
+        String logs = ensemble.members().stream()
+                .map(member -> member.process().text())
+                .collect(Collectors.joining("\n"));
+        List<String> running = versions("Zookit (\\S+) \\(ZooKeeper protocol", logs);
+        assertEquals(3, running.size(), logs);
+        assertEquals(Set.copyOf(running), Set.copyOf(versions("-zookit-([^\\s,]+)", status)), status);
+    }
+
+    private static List<String> versions(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
                 .results()
-                .map(found -> found.group())
-                .distinct()
-                .count();
-        assertEquals(2, versions, status);
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private static void replace(FaultRun run, Member member, Distribution target) throws Exception {

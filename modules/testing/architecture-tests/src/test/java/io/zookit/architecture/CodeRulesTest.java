@@ -30,9 +30,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules about what the classes do. */
+@Tag("slow")
 class CodeRulesTest {
     private static final SourceTree SOURCE_TREE = SourceTree.here();
     private static final JavaClasses CLASSES = SOURCE_TREE.classes();

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules about folders, module descriptors and files. */
@@ -433,6 +434,7 @@ class LayoutRulesTest {
 
     /** Reason: the first file opened in a folder says what it is, what it is not, and where to start. */
     @Test
+    @Tag("slow")
     void everyModuleAndPluginHasAReadme() {
         List<String> violations = new ArrayList<>();
         for (SourceModule part : SOURCE_TREE.all()) {
@@ -446,6 +448,7 @@ class LayoutRulesTest {
 
     /** Reason: null is an answer only where it is written; and a package without a sentence is a drawer. */
     @Test
+    @Tag("slow")
     void everyPackageIsNullMarkedAndDocumented() {
         List<String> violations = new ArrayList<>();
         Pattern documented = Pattern.compile("/\\*\\*.*\\*/\\s*@NullMarked\\s+package ", Pattern.DOTALL);
@@ -463,6 +466,7 @@ class LayoutRulesTest {
 
     /** Reason: what is left for later belongs to an issue; what a file is belongs into its name. */
     @Test
+    @Tag("slow")
     void sourcesHaveNoLeftoversAndNoEmptyNames() {
         Predicate<String> leftover = Pattern.compile("\\b(TODO|FIXME|XXX)\\b").asPredicate();
         Predicate<String> emptyName =

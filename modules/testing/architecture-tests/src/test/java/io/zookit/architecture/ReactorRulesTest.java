@@ -111,6 +111,26 @@ class ReactorRulesTest {
         assertEquals(Set.of(), missing, "Add these to the dependencies of architecture-tests");
     }
 
+    /** Reason: Maven resolves test dependencies even if it skips the tests, and no tier builds with {@code -Dserver}. */
+    @Test
+    void theServerBuildContainsAllItsDependencies() throws Exception {
+        List<Path> folders = new ArrayList<>(List.of(SourceTree.root()));
+        Set<String> built = new TreeSet<>();
+        Set<String> missing = new TreeSet<>();
+        for (int i = 0; i < folders.size(); i++) {
+            Element pom = pom(folders.get(i));
+            addModules(folders.get(i), pom, folders);
+            built.add(text(pom, "artifactId"));
+            children(pom, "dependencies").stream()
+                    .flatMap(dependencies -> children(dependencies, "dependency").stream())
+                    .map(dependency -> text(dependency, "artifactId"))
+                    .filter(name -> name.startsWith("zookit-"))
+                    .forEach(missing::add);
+        }
+        missing.removeAll(built);
+        assertEquals(Set.of(), missing, "Declare test dependencies on these in the profile \"everything\"");
+    }
+
     /** Reason: a renamed test would silently change its tier. */
     @Test
     void theQuickTierNamesExistingTests() throws Exception {
