@@ -733,7 +733,8 @@
                 <zookit.differential.together>false</zookit.differential.together>
             </properties>
         </profile>
-        <!-- mvn verify -Ppremerge: the static checks, and the tests that must pass before a merge. No other profile checks style or warnings. -->
+        <!-- mvn verify -Ppremerge: the static checks, and the tests that must pass before a merge. No other profile checks style or warnings.
+             Error Prone runs in modules/testing/architecture-tests. -->
         <profile>
             <id>premerge</id>
             <properties>
@@ -846,32 +847,6 @@
                                     <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-exports,-classfile</arg>
                                 </compilerArgs>
                             </configuration>
-                            <executions>
-                                <!-- Error Prone and NullAway check production code. They take longer than the compilation itself. -->
-                                <execution>
-                                    <id>default-compile</id>
-                                    <configuration>
-                                        <compilerArgs combine.children="append">
-                                            <arg>-XDcompilePolicy=simple</arg>
-                                            <arg>--should-stop=ifError=FLOW</arg>
-                                            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                                            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF</arg>
-                                        </compilerArgs>
-                                        <annotationProcessorPaths>
-                                            <path>
-                                                <groupId>com.google.errorprone</groupId>
-                                                <artifactId>error_prone_core</artifactId>
-                                                <version>${errorprone.version}</version>
-                                            </path>
-                                            <path>
-                                                <groupId>com.uber.nullaway</groupId>
-                                                <artifactId>nullaway</artifactId>
-                                                <version>${nullaway.version}</version>
-                                            </path>
-                                        </annotationProcessorPaths>
-                                    </configuration>
-                                </execution>
-                            </executions>
                         </plugin>
                     </plugins>
                 </pluginManagement>

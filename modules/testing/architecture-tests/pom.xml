@@ -509,4 +509,83 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <profiles>
+        <!-- Error Prone and NullAway check all production code in one compilation, because starting them for each module takes minutes. -->
+        <profile>
+            <id>premerge</id>
+            <!-- The optional and provided libraries of that code. -->
+            <dependencies>
+                <dependency>
+                    <groupId>ch.qos.logback</groupId>
+                    <artifactId>logback-classic</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.apache.maven</groupId>
+                    <artifactId>maven-core</artifactId>
+                    <version>${maven.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.apache.maven.plugin-tools</groupId>
+                    <artifactId>maven-plugin-annotations</artifactId>
+                    <version>${maven-plugin-tools.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>error-prone</id>
+                                <goals>
+                                    <goal>testCompile</goal>
+                                </goals>
+                                <configuration>
+                                    <compileSourceRoots>
+                                        <root>${project.basedir}/../../../modules</root>
+                                        <root>${project.basedir}/../../../plugins</root>
+                                    </compileSourceRoots>
+                                    <testIncludes>
+                                        <include>*/src/main/java/**/*.java</include>
+                                        <include>*/*/src/main/java/**/*.java</include>
+                                    </testIncludes>
+                                    <testExcludes>
+                                        <exclude>**/module-info.java</exclude>
+                                        <exclude>example-auth-token/**</exclude>
+                                    </testExcludes>
+                                    <outputDirectory>${project.build.directory}/checked-classes</outputDirectory>
+                                    <useModulePath>false</useModulePath>
+                                    <useIncrementalCompilation>false</useIncrementalCompilation>
+                                    <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
+                                    <compilerArgs combine.children="append">
+                                        <arg>-XDcompilePolicy=simple</arg>
+                                        <arg>--should-stop=ifError=FLOW</arg>
+                                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                        <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReferenceEquality:OFF -Xep:MissingSummary:OFF -Xep:InvalidThrows:OFF -Xep:EmptyBlockTag:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF</arg>
+                                    </compilerArgs>
+                                    <annotationProcessorPaths>
+                                        <path>
+                                            <groupId>com.google.errorprone</groupId>
+                                            <artifactId>error_prone_core</artifactId>
+                                            <version>${errorprone.version}</version>
+                                        </path>
+                                        <path>
+                                            <groupId>com.uber.nullaway</groupId>
+                                            <artifactId>nullaway</artifactId>
+                                            <version>${nullaway.version}</version>
+                                        </path>
+                                    </annotationProcessorPaths>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>
