@@ -27,10 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Threads that wait: what wakes them, what sends them away, and what they leave behind. */
+@Tag("slow")
 class WaitingTest {
     /** Only what has failed takes so long. */
     private static final Duration LONG = Duration.ofSeconds(30);

@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.TryCatchBlock;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules about what the handlers of storage failures take for damage. */
+@Tag("slow")
 class DamageRulesTest {
     /** These decide from the bytes that they have read, for example whether a write was incomplete. A failed read shows no bytes. */
     private static final Set<String> NEED_THE_BYTES = Set.of(

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules about classes that put themselves before an implementation of a contract. */
+@Tag("slow")
 class WrappingRulesTest {
     /**
      * Reason: a contract grows by methods that have a body. A wrapper that does not hand such a method on compiles, and hides what the

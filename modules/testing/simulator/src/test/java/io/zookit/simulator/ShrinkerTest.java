@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.simulator.mistake.Mutant;
 import io.zookit.simulator.mistake.StorageMistakes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ShrinkerTest {
     /** A mistake that nearly every seed finds. */
     private static final Mutant MISTAKE = Mutant.APPENDED_WITHOUT_SYNC;

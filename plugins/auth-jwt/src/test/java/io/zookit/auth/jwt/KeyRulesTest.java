@@ -38,10 +38,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the rules for keys and claims with a key set in a file. The plugin is not started, so only the test causes reads. */
+@Tag("slow")
 class KeyRulesTest {
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 0);
     private static final PeerFacts PEER = new PeerFacts(ADDRESS, ADDRESS, List.of());
