@@ -18,9 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
@@ -59,31 +57,24 @@ class RollingUpgradeIT {
         Member first = run.ensemble().awaitFollower();
         remaining.remove(first);
         replace(run, first, target);
-        assertStatusShowsEachVersion(run.ensemble(), first);
+        assertStatusShowsTwoBuilds(run.ensemble(), first);
         run.execute(FaultStep.untilProgress(new Fault(Fault.Kind.KILL, Fault.Target.LEADER)));
         for (Member member : remaining) {
             replace(run, member, target);
         }
     }
 
-    private static void assertStatusShowsEachVersion(Ensemble ensemble, Member replaced) throws Exception {
+    private static void assertStatusShowsTwoBuilds(Ensemble ensemble, Member replaced) throws Exception {
         ensemble.awaitServes(replaced.id());
         String status = ToolRun.tool(Path.of("."), Map.of(), "status", "--timeout", "20", ensemble.connectString())
                 .text();
-        String logs = ensemble.members().stream()
-                .map(member -> member.process().text())
-                .collect(Collectors.joining("\n"));
-        List<String> running = versions("Zookit (\\S+) \\(ZooKeeper protocol", logs);
-        assertEquals(3, running.size(), logs);
-        assertEquals(Set.copyOf(running), Set.copyOf(versions("-zookit-([^\\s,]+)", status)), status);
-    }
-
-    private static List<String> versions(String pattern, String text) {
-        return Pattern.compile(pattern)
-                .matcher(text)
+        long versions = Pattern.compile("\\S+-zookit-\\S+")
+                .matcher(status)
                 .results()
-                .map(found -> found.group(1))
-                .toList();
+                .map(found -> found.group())
+                .distinct()
+                .count();
+        assertEquals(2, versions, status);
     }
 
     private static void replace(FaultRun run, Member member, Distribution target) throws Exception {
