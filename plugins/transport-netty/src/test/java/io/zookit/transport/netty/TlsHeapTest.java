@@ -24,6 +24,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManager;
@@ -44,11 +45,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Compares {@link Connection#extraHeapBytes} with the heap that TLS connections hold beyond plaintext ones. The clients
  * keep only their sockets, so the difference is the server's. The property {@code zookit.connections} sets the size of
- * the sample.
+ * each sample.
  */
 @Tag("slow")
 class TlsHeapTest {
-    private static final int CONNECTIONS = Integer.getInteger("zookit.connections", 10);
+    private static final int CONNECTIONS = Integer.getInteger("zookit.connections", 2);
+    private static final int SAMPLES = 5;
     private static final int ALL_RECORDS = 100;
     private static final int HEADER_BYTES = 5;
     private static final InetSocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -134,20 +136,28 @@ class TlsHeapTest {
         assertNear(charged, most - plain);
     }
 
-    /** The margins allow for tables that grow during a small sample. */
+    /** The margins allow for the differences between protocols and JDKs. */
     private static void assertNear(int charged, long measured) {
         assertTrue(
                 measured <= charged * 5 / 4 && measured >= charged / 2,
                 "charged " + charged + ", measured " + measured);
     }
 
+    /** Returns the median of several samples. A single one can include a table that grows, or objects of earlier tests that are freed late. */
     private long bytesOfEach(Executable connect) throws Throwable {
         connect.execute();
+        long[] samples = new long[SAMPLES];
         long before = liveBytes();
-        for (int i = 0; i < CONNECTIONS; i++) {
-            connect.execute();
+        for (int sample = 0; sample < SAMPLES; sample++) {
+            for (int i = 0; i < CONNECTIONS; i++) {
+                connect.execute();
+            }
+            long after = liveBytes();
+            samples[sample] = (after - before) / CONNECTIONS;
+            before = after;
         }
-        return (liveBytes() - before) / CONNECTIONS;
+        Arrays.sort(samples);
+        return samples[SAMPLES / 2];
     }
 
     private long liveBytes() throws Exception {
