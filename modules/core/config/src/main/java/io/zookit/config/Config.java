@@ -15,7 +15,9 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The configuration of one server. Immutable and thread-safe. Reading always produces a complete configuration: an
@@ -36,8 +38,21 @@ public final class Config {
     private final List<Problem> problems;
     private final Map<String, String> systemProperties;
 
+    /** The entries of an embedded server, without the id from {@code myid}. Empty for any other configuration. */
+    private final List<ConfigEntry> embedded;
+
     private Config(
             List<ConfigEntry> written, Map<String, String> systemProperties, List<Problem> found, boolean whole) {
+        this(written, systemProperties, found, whole, List.of());
+    }
+
+    private Config(
+            List<ConfigEntry> written,
+            Map<String, String> systemProperties,
+            List<Problem> found,
+            boolean whole,
+            List<ConfigEntry> embedded) {
+        this.embedded = embedded;
         List<Problem> problems = new ArrayList<>(found);
         this.entries = Collections.unmodifiableMap(Entries.merged(written, systemProperties, problems));
         this.values = new Values(entries, problems);
@@ -51,14 +66,58 @@ public final class Config {
         this.systemProperties = Map.copyOf(systemProperties);
     }
 
-    private Config(Config base, Map<String, ConfigEntry> entries) {
-        List<Problem> found = new ArrayList<>();
+    private Config(
+            Config base,
+            Map<String, ConfigEntry> entries,
+            Values values,
+            List<Problem> problems,
+            List<ConfigEntry> embedded) {
         this.entries = Collections.unmodifiableMap(entries);
-        this.values = new Values(entries, found);
+        this.values = values;
         this.ensemble = base.ensemble;
         this.clients = base.clients;
-        this.problems = List.copyOf(found);
+        this.problems = List.copyOf(problems);
         this.systemProperties = base.systemProperties;
+        this.embedded = embedded;
+    }
+
+    /**
+     * Returns the configuration with which a server starts now. An embedded member's {@code myid} file is read at this point,
+     * and its client addresses follow from that id. If a member has no valid id, the {@linkplain #problems problems} say why.
+     */
+    public Config withServerId() {
+        List<Problem> missing = new ArrayList<>();
+        Config identified = identified(missing::add);
+        return missing.isEmpty()
+                ? identified
+                : new Config(
+                        this,
+                        entries,
+                        values,
+                        Stream.concat(problems.stream(), missing.stream())
+                                .distinct()
+                                .toList(),
+                        embedded);
+    }
+
+    private Config identified(Consumer<Problem> missing) {
+        boolean isFinal = embedded.isEmpty()
+                || embedded.stream().anyMatch(entry -> entry.key().equals(MyidFile.KEY))
+                || systemProperties.containsKey("zookeeper." + MyidFile.KEY);
+        if (mode() != Mode.QUORUM || (isFinal && serverId().isPresent())) {
+            return this;
+        }
+        Optional<ConfigEntry> id = MyidFile.read(myidFile(), missing);
+        if (id.isEmpty() || id.equals(entry(MyidFile.KEY))) {
+            return this;
+        }
+        List<ConfigEntry> written = new ArrayList<>(embedded.isEmpty() ? entries.values() : embedded);
+        written.add(id.get());
+        // The entries do not show the errors of reading a file.
+        List<Problem> errors = problems.stream()
+                .filter(problem -> embedded.isEmpty() && problem.severity() == Problem.Severity.ERROR)
+                .toList();
+        return new Config(written, systemProperties, errors, errors.isEmpty(), embedded);
     }
 
     /**
@@ -80,7 +139,8 @@ public final class Config {
         other.entries().stream()
                 .filter(entry -> keys.test(entry.key()))
                 .forEach(entry -> merged.put(entry.key(), entry));
-        return new Config(this, merged);
+        List<Problem> found = new ArrayList<>();
+        return new Config(this, merged, new Values(merged, found), found, List.of());
     }
 
     /**
@@ -196,27 +256,13 @@ public final class Config {
             List<ConfigEntry> written = new ArrayList<>(entries.values());
             boolean hasPort = entries.containsKey("clientPort");
             boolean linesHavePorts = written.stream().anyMatch(Builder::hasClientField);
-            // Without the id, these keys override the plaintext address of the server line instead of conflicting.
-            boolean needsId = (hasPort || entries.containsKey("clientPortAddress"))
-                    ? written.stream().anyMatch(this::hasTlsAddress)
-                    : linesHavePorts;
-            if (needsId && !entries.containsKey(MyidFile.KEY)) {
-                MyidFile.read(written).ifPresent(written::add);
-            }
+
             if (!linesHavePorts && !hasPort && !entries.containsKey("secureClientPort")) {
                 written.add(new ConfigEntry("clientPort", "0", new Origin.Default()));
             }
-            return new Config(written, systemProperties, List.of(), true);
-        }
-
-        /** Returns whether a server line has a third field, or names the only port of a TLS-only member in its second. */
-        private boolean hasTlsAddress(ConfigEntry entry) {
-            ConfigEntry port = entries.get("secureClientPort");
-            return SecureClientAddress.hasThirdField(entry)
-                    || (port != null
-                            && !entries.containsKey("clientPort")
-                            && hasClientField(entry)
-                            && entry.value().replaceFirst(".*[;:]", "").strip().equals(port.value()));
+            // The application may still write myid before it starts the server.
+            return new Config(written, systemProperties, List.of(), true, List.copyOf(written))
+                    .identified(missing -> {});
         }
 
         private static boolean hasClientField(ConfigEntry entry) {
@@ -389,7 +435,8 @@ public final class Config {
      * Returns the conflict between the client address keys and this server's {@code server.N} line, if they conflict.
      */
     Optional<Problem> clientContradiction() {
-        return clients.contradiction();
+        // The keys of an embedded member override its line.
+        return !embedded.isEmpty() && mode() == Mode.QUORUM ? Optional.empty() : clients.contradiction();
     }
 
     /** Returns this server's id, if the {@code myid} file was read with the configuration. */

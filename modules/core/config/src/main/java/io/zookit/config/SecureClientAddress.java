@@ -42,7 +42,7 @@ final class SecureClientAddress {
         }
     }
 
-    static boolean hasThirdField(ConfigEntry entry) {
+    private static boolean hasThirdField(ConfigEntry entry) {
         return entry.key().startsWith("server.")
                 && entry.value().indexOf(';') != entry.value().lastIndexOf(';');
     }

@@ -177,6 +177,10 @@ final class PluginAssembler {
     /** Returns whether a plugin's error concerns an entry that the configuration has already rejected. */
     private boolean isAlreadyRejected(String message) {
         List<String> errors = Problem.errorsOf(config.problems());
+        String myid = config.myidFile().toString();
+        if (message.contains(myid) && errors.stream().anyMatch(error -> error.contains(myid))) {
+            return true;
+        }
         return config.entries().stream()
                 .map(entry -> entry.shown() + ": ")
                 .filter(message::startsWith)

@@ -96,7 +96,7 @@ public final class Plugins {
      * @throws StartException if the configuration or a required plugin is invalid; the exception lists all errors
      */
     public static Plugins load(Config config, PluginSource source, Surroundings surroundings) {
-        return load(config, source, surroundings, EnumSet.allOf(PluginKind.class));
+        return load(config.withServerId(), source, surroundings, EnumSet.allOf(PluginKind.class));
     }
 
     /**
@@ -135,7 +135,8 @@ public final class Plugins {
      */
     public static List<Problem> check(
             Config config, PluginSource source, Surroundings surroundings, Function<Plugins, List<Problem>> further) {
-        PluginAssembler assembly = new PluginAssembler(config, surroundings, EnumSet.allOf(PluginKind.class));
+        PluginAssembler assembly =
+                new PluginAssembler(config.withServerId(), surroundings, EnumSet.allOf(PluginKind.class));
         Plugins plugins = assembly.assemble(source);
         if (config.secureClientPort().isPresent()) {
             plugins.all(Transport.class).forEach(transport -> checkSecure(transport, assembly.problems()));

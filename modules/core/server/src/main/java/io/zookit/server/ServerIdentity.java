@@ -3,15 +3,9 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
-import io.zookit.model.TextFiles;
 import io.zookit.spi.transport.TransportException;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -28,7 +22,7 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
      * Determines the identity. Host names are resolved here, so that an unknown one fails startup before recovery,
      * which may take a long time.
      *
-     * @throws DataDirectoryException if the server id cannot be read, or was written too late to find a TLS-only port
+     * @param config the valid result of {@link Config#withServerId}
      * @throws TransportException if a host name cannot be resolved
      */
     static ServerIdentity of(Config config) {
@@ -45,51 +39,20 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
                     unless(secure.isPresent() && config.clientPort().isEmpty(), clients),
                     secure);
         }
-        long serverId = config.serverId().orElseGet(() -> written(config.myidFile()));
+        long serverId = config.serverId().orElseThrow();
         Ensemble.ClientAddress clients = config.clientAddress(serverId);
         boolean everywhere = clients.host().equals(Config.ALL_ADDRESSES);
         InetSocketAddress address =
                 address(everywhere ? Optional.empty() : Optional.of(clients.host()), clients.port());
         boolean noPlaintextPort =
                 clients.port() == 0 && config.entry("clientPort").isEmpty();
-        Ensemble.Member own = config.ensemble().members().get(serverId);
-        if (noPlaintextPort
-                && secure.isEmpty()
-                && own != null
-                && !own.secureClients().isEmpty()) {
-            throw new DataDirectoryException("cannot open the TLS port of server." + serverId + ", because "
-                    + config.myidFile() + " was written after the configuration was built. Write it first.");
-        }
+
         return new ServerIdentity(serverId, unless(noPlaintextPort && secure.isPresent(), address), secure);
     }
 
     /** Returns the plaintext address, or empty if the configuration has only a TLS port. */
     private static Optional<InetSocketAddress> unless(boolean secureAlone, InetSocketAddress address) {
         return secureAlone ? Optional.empty() : Optional.of(address);
-    }
-
-    /**
-     * Reads the server id from the myid file. Needed for embedded servers, whose configuration may have been built
-     * without it.
-     */
-    private static long written(Path file) {
-        try {
-            return Long.parseLong(TextFiles.read(Files.newInputStream(file))
-                    .lines()
-                    .findFirst()
-                    .orElse("")
-                    .strip());
-        } catch (AccessDeniedException forbidden) {
-            throw new DataDirectoryException(file.toAbsolutePath()
-                    + " (the server id) cannot be read by this user. Make the file readable by the server's user.");
-        } catch (NoSuchFileException missing) {
-            throw new DataDirectoryException(
-                    "there is no file " + file.toAbsolutePath()
-                            + ", which must contain this server's id. Create the file with the N of this server's server.N line.");
-        } catch (IOException | NumberFormatException unreadable) {
-            throw new DataDirectoryException(file.toAbsolutePath() + " does not contain a valid server id ("
-                    + unreadable.getMessage() + "). The file must contain the N of this server's server.N line.");
-        }
     }
 
     private static InetSocketAddress address(Optional<String> host, int port) {

@@ -31,12 +31,12 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
 
     /** Validates the configuration and the plugins that it chooses. */
     public static StartupCheck ofConfiguration(Config config, PluginSource source) {
-        return run(config, source, false);
+        return run(config.withServerId(), source, false);
     }
 
     /** Also validates what depends on this machine: data directories, listen addresses, the session secret and JAAS logins. */
     public static StartupCheck onThisMachine(Config config, PluginSource source) {
-        return run(config, source, true);
+        return run(config.withServerId(), source, true);
     }
 
     private static StartupCheck run(Config config, PluginSource source, boolean onThisMachine) {

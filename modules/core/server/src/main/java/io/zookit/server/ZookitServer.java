@@ -116,9 +116,10 @@ public final class ZookitServer implements AutoCloseable {
      * @throws ServerFailedException if the server had a fatal failure before it accepted clients
      */
     public static ZookitServer start(Config config, PluginSource plugins) {
-        ZookitServer server = new ZookitServer(threadName(config), audit(config));
+        Config identified = config.withServerId();
+        ZookitServer server = new ZookitServer(threadName(identified), audit(config));
         try {
-            server.run(config, plugins);
+            server.run(identified, plugins);
             return server;
         } catch (RuntimeException | Error failure) {
             // Read this before closing anything, because closing may cause further failures.

@@ -1,17 +1,20 @@
 package io.zookit.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
+import io.zookit.config.PluginDefaults;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The addresses of an embedded member whose myid file is written after its configuration was built. */
 class ServerIdentityTest {
@@ -26,9 +29,6 @@ class ServerIdentityTest {
 
     @Test
     void aTlsOnlyMemberNeverGetsAPlaintextPort() throws IOException {
-        Config withoutId = buildThenWriteMyid(";;2281");
-        Exception refusal = assertThrows(DataDirectoryException.class, () -> ServerIdentity.of(withoutId));
-        assertTrue(refusal.getMessage().contains("myid was written after"), refusal::getMessage);
 
         Config withId = buildThenWriteMyid(";;2281");
         assertEquals(
@@ -43,6 +43,32 @@ class ServerIdentityTest {
         }
         Config config = builder.set("initLimit", 10).set("syncLimit", 5).build();
         Files.writeString(directory.resolve("myid"), "1");
-        return config;
+        return config.withServerId();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ";2181", ";127.0.0.1:2181", ";2281", ";;2281", ";2181;127.0.0.1:2281"})
+    void theListenersDoNotDependOnWhenMyidIsWritten(String clientFields) throws IOException {
+        List<String> keys = List.of("clientPort=2182", "clientPortAddress=127.0.0.1", "secureClientPort=2281");
+        for (int subset = 0; subset < 1 << keys.size(); subset++) {
+            Config.Builder builder =
+                    Config.builder().dataDir(directory).set("initLimit", 10).set("syncLimit", 5);
+            builder.set("server.1", "zk1:2888:3888" + clientFields).set("server.2", "zk2:2888:3888;2191;2291");
+            BitSet.valueOf(new long[] {subset}).stream()
+                    .mapToObj(index -> keys.get(index).split("=", 2))
+                    .forEach(entry -> builder.set(entry[0], entry[1]));
+            Files.deleteIfExists(directory.resolve("myid"));
+            Config late = builder.build();
+            Files.writeString(directory.resolve("myid"), "2");
+            Config replaced = builder.build();
+            Files.writeString(directory.resolve("myid"), "1");
+            Config early = builder.build();
+
+            for (Config config : List.of(late.withServerId(), replaced.withServerId())) {
+                assertEquals(ServerIdentity.of(early), ServerIdentity.of(config));
+                assertEquals(PluginDefaults.implied(early), PluginDefaults.implied(config));
+                assertEquals(early.problems(), config.problems());
+            }
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.ensemble.MemberSettings;
-import io.zookit.model.TextFiles;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
@@ -11,8 +10,6 @@ import io.zookit.wire.ServerLine;
 import io.zookit.zab.driver.ObserverLimits;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -128,7 +125,7 @@ record EnsembleSettings(
                 AUTOCREATE);
     }
 
-    /** Reads the settings, and the file {@code myid} if the configuration has no server id. */
+    /** Reads the settings. */
     static EnsembleSettings of(PluginContext context) {
         Settings settings = context.settings();
         Membership membership = membership(settings);
@@ -221,29 +218,13 @@ record EnsembleSettings(
 
     private static long serverId(PluginContext context) {
         Settings settings = context.settings();
-        String written = settings.text(SERVER_ID.name()).orElse("");
-        if (!written.isEmpty()) {
-            return settings.number(SERVER_ID.name(), 0, Long.MAX_VALUE - 1);
-        }
-        Path file = context.dataDirectory().resolve("myid");
-        String text;
-        try {
-            text = TextFiles.read(Files.newInputStream(file))
-                    .lines()
-                    .findFirst()
-                    .orElse("")
-                    .strip();
-        } catch (IOException e) {
+        if (settings.text(SERVER_ID.name()).orElse("").isEmpty()) {
             throw settings.invalid(
                     SERVER_ID.name(),
-                    "the file " + file + " cannot be read (" + e + "); write this server's id to the file");
+                    "write this server's id to the file "
+                            + context.dataDirectory().resolve("myid"));
         }
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw settings.invalid(
-                    SERVER_ID.name(), "the file " + file + " contains \"" + text + "\", expected a number");
-        }
+        return settings.number(SERVER_ID.name(), 0, Long.MAX_VALUE - 1);
     }
 
     private static void warnAboutPeerType(Settings settings, ServerLine self) {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.SettingException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,9 +29,8 @@ class EnsembleSettingsTest {
     }
 
     @Test
-    void theFileMyidNamesTheServer() throws IOException {
-        Files.writeString(directory.resolve("myid"), " 2\n");
-        EnsembleSettings settings = read("members", TWO);
+    void theIdSelectsTheServerLine() {
+        EnsembleSettings settings = read("members", TWO, "serverId", "2");
         assertEquals(2, settings.serverId());
         assertTrue(settings.membership().isObserver(2));
     }
@@ -80,14 +77,12 @@ class EnsembleSettingsTest {
     }
 
     @Test
-    void invalidSettingsAreReportedWithTheRemedy() throws IOException {
+    void invalidSettingsAreReportedWithTheRemedy() {
         assertThrows(SettingException.class, () -> read("serverId", "1"));
         assertThrows(SettingException.class, () -> read("members", "server.1=nonsense", "serverId", "1"));
         SettingException noLine = assertThrows(SettingException.class, () -> read("members", TWO, "serverId", "3"));
         assertTrue(noLine.getMessage().contains("server.3"), noLine::getMessage);
         SettingException noFile = assertThrows(SettingException.class, () -> read("members", TWO));
         assertTrue(noFile.getMessage().contains("myid"), noFile::getMessage);
-        Files.writeString(directory.resolve("myid"), "one");
-        assertThrows(SettingException.class, () -> read("members", TWO));
     }
 }

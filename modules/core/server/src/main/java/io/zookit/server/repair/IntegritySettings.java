@@ -57,7 +57,7 @@ public final class IntegritySettings {
                 .map(config::meaning);
     }
 
-    /** Other observers do not count, because they cannot lead. An embedded server may not know its id yet. */
+    /** Other observers do not count, because they cannot lead. A tool may not know the id. */
     private static int members(Config config) {
         return (int) config.ensemble().members().values().stream()
                 .filter(member -> member.role() == Ensemble.Role.PARTICIPANT

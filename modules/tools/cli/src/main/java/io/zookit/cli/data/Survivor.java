@@ -4,7 +4,6 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
-import io.zookit.model.TextFiles;
 import io.zookit.model.ZnodePath;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.Network;
@@ -12,9 +11,7 @@ import io.zookit.status.ProbeException;
 import io.zookit.tree.Znode;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -55,14 +52,9 @@ record Survivor(ServerLine self, List<ServerLine> others) {
     }
 
     private static long serverId(Config config) {
-        try {
-            return config.serverId().isPresent()
-                    ? config.serverId().getAsLong()
-                    : Long.parseLong(TextFiles.read(Files.newInputStream(config.myidFile()))
-                            .strip());
-        } catch (IOException | NumberFormatException unreadable) {
-            throw new ToolException("Cannot read the server id from " + config.myidFile() + ": " + unreadable);
-        }
+        return config.serverId()
+                .orElseThrow(() -> new ToolException("Cannot read the server id from " + config.myidFile()
+                        + ". Write it to that file, and make the file readable."));
     }
 
     static Stream<ServerLine> lines(String members) {
