@@ -426,18 +426,11 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /**
-     * Records that a standalone server has committed its whole log, once a client has written. If its data was once a member's,
-     * a leader could otherwise truncate these writes when it becomes a member again. A failure is logged.
+     * Declares that the server is standalone. If its data was once a member's, a fork marker is then stored before the first
+     * client write, so that no leader discards that write. Call before the server accepts clients.
      */
-    public void saveStandaloneCommits() {
-        ActiveData data = storage.data();
-        try {
-            if (log().hasNewWrites()) {
-                data.position().raiseCommitFloor(data.storage().log().lastZxid());
-            }
-        } catch (StorageException failure) {
-            LOG.warn("Cannot record the committed zxid: {}", failure.getMessage());
-        }
+    public void runsStandalone() {
+        log().markNextWrite();
     }
 
     /** Rewrites the damaged values, and returns their names. */

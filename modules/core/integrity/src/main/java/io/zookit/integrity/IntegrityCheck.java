@@ -72,6 +72,7 @@ public final class IntegrityCheck {
                     case StoredValues.ACCEPTED_EPOCH,
                             StoredValues.CURRENT_EPOCH,
                             StoredValues.COMMITTED,
+                            StoredValues.FORKED,
                             StoredValues.UNSYNCED -> options.isMember();
                     case StoredValues.MEMBERSHIP ->
                         options.isMember() && values.membership().isEmpty();

@@ -66,16 +66,6 @@ final class PositionRecorder {
         }
     }
 
-    /** Durably raises the commit floor, if the data has a valid one. */
-    synchronized void raiseCommitFloor(long zxid) {
-        String committed = values.text(StoredValues.COMMITTED);
-        if (!closed && !committed.isEmpty() && StoredValues.commitFloor(committed) < zxid) {
-            values.put(
-                    StoredValues.COMMITTED,
-                    StoredValues.committed(zxid, StoredValues.origin(committed)).getBytes(UTF_8));
-        }
-    }
-
     /** Waits for a running save, and prevents later ones. */
     synchronized void close() {
         closed = true;

@@ -7,6 +7,8 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.Fork;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;
 import io.zookit.wire.ServerLine;
@@ -23,6 +25,7 @@ public final class StoredValues {
     public static final String CURRENT_EPOCH = "currentEpoch";
     public static final String COMMITTED = "committed";
     public static final String UNSYNCED = "unsynced";
+    public static final String FORKED = Fork.STORED_AS;
     public static final String MEMBERSHIP = "membership";
     public static final String SESSION_SECRET = "sessionSecret";
     public static final String SNAPSHOT_FORMAT = "snapshotFormat";
@@ -47,6 +50,7 @@ public final class StoredValues {
             CURRENT_EPOCH,
             COMMITTED,
             UNSYNCED,
+            FORKED,
             MEMBERSHIP,
             MEMBERSHIP_COPY,
             MEMBERSHIP_SETTLED,
@@ -118,6 +122,7 @@ public final class StoredValues {
 
     private static Optional<MembershipText> parseMembership(String text) {
         try {
+            var unused = KnownMemberships.parseStored(text);
             return Optional.of(MembershipText.parse(text));
         } catch (MembershipFormatException malformed) {
             return Optional.empty();

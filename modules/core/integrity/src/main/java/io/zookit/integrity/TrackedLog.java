@@ -4,7 +4,9 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.wire.ClientWrites;
+import io.zookit.wire.Fork;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -19,7 +21,7 @@ final class TrackedLog implements TransactionLog {
     private final AtomicLong truncations = new AtomicLong();
     private long appendedZxid = NOTHING_APPENDED;
     private volatile long baseZxid;
-    private volatile boolean hasNewWrites;
+    private boolean marksNextWrite;
 
     TrackedLog(Supplier<ActiveData> data) {
         this.data = data;
@@ -42,8 +44,9 @@ final class TrackedLog implements TransactionLog {
     }
 
     private void appending(long zxid, byte[] bytes, int offset, int length) {
-        if (!hasNewWrites && ClientWrites.isWrite(ByteBuffer.wrap(bytes, offset, length))) {
-            hasNewWrites = true;
+        if (marksNextWrite && ClientWrites.isWrite(ByteBuffer.wrap(bytes, offset, length))) {
+            markFork(zxid);
+            marksNextWrite = false;
         }
         if (Zxid.counter(zxid) == 1) {
             long logged = Math.max(appendedZxid, log().lastZxid());
@@ -58,9 +61,18 @@ final class TrackedLog implements TransactionLog {
         appendedZxid = zxid;
     }
 
-    /** Returns whether a client's write has been appended since startup. */
-    boolean hasNewWrites() {
-        return hasNewWrites;
+    /** See {@link DataRepair#runsStandalone}. */
+    synchronized void markNextWrite() {
+        marksNextWrite = true;
+    }
+
+    private void markFork(long zxid) {
+        CachedValues values = data.get().values();
+        boolean wasMember = !values.text(StoredValues.CURRENT_EPOCH).isEmpty()
+                || !values.text(StoredValues.COMMITTED).isEmpty();
+        if (wasMember && Fork.parse(values.text(StoredValues.FORKED), zxid) == Fork.NONE) {
+            values.put(StoredValues.FORKED, Fork.STANDALONE.text(zxid).getBytes(StandardCharsets.US_ASCII));
+        }
     }
 
     @Override

@@ -44,20 +44,21 @@ class DataRepairTest {
     }
 
     @Test
-    void aStandaloneServerRaisesOnlyAnExistingCommitFloorAndOnlyAfterAWrite() {
+    void aStandaloneServerMarksOnlyTheDataOfAMemberAndOnlyAtAWrite() {
         try (DataRepair repair = site.open(STANDALONE)) {
             commit(repair, new Txn.Delete(OpCode.DELETE, "/a"));
-            assertNull(repair.storage().values().get(StoredValues.COMMITTED));
+            assertNull(repair.storage().values().get(StoredValues.FORKED));
         }
-        files.putText(StoredValues.COMMITTED, "3 a");
+        // The only sign of an ensemble in the data of Apache ZooKeeper.
+        files.putText(StoredValues.CURRENT_EPOCH, "1");
         try (DataRepair repair = site.open(STANDALONE)) {
             commit(repair, new Txn.CreateSession(4_000));
             commit(repair, new Txn.CloseSession(List.of("/locks/a")));
             commit(repair, new Txn.Delete(OpCode.DELETE_CONTAINER, "/locks"));
             commit(repair, new Txn.Multi(List.of(new Txn.Check("/zookeeper", 1))));
-            assertEquals("3 a", files.text(StoredValues.COMMITTED));
+            assertNull(repair.storage().values().get(StoredValues.FORKED));
             commit(repair, new Txn.Delete(OpCode.DELETE, "/b"));
-            assertEquals("b a", files.text(StoredValues.COMMITTED));
+            assertEquals("standalone 0", files.text(StoredValues.FORKED));
         }
     }
 
@@ -65,8 +66,8 @@ class DataRepairTest {
         long zxid = files.lastZxid() + 1;
         JuteWriter writer = new JuteWriter(64);
         TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), txn, null);
+        repair.runsStandalone();
         repair.storage().log().append(zxid, writer.toByteArray());
-        repair.saveStandaloneCommits();
     }
 
     @Test

@@ -99,6 +99,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
             previousEpoch = OptionalLong.empty();
             tasks.addAndSchedule(() -> {
                 member.roles.begin(changed, epoch, committed, fencing);
+                member.configNode.roleStarted();
                 if (changed == Role.LEADING) {
                     StatusAttributes.publishLeadership(member.attributes, epoch);
                 }

@@ -78,6 +78,9 @@ final class IntegrityJob implements JobRunner.Job {
         this.node = node;
         this.clock = clock;
         this.site = site;
+        if (node.isStandalone()) {
+            repair.runsStandalone();
+        }
         this.scrubber = new Scrubber(repair, node.operators().administration::rewriteSnapshot, this::checkAborted);
         this.intervalMillis = TimeUnit.SECONDS.toMillis(config.number(INTERVAL_KEY));
         this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
@@ -97,7 +100,7 @@ final class IntegrityJob implements JobRunner.Job {
             current.wake();
             current.join();
             if (hasSameDirectories()) {
-                save(true);
+                repair.savePosition(true);
             }
         }
     }
@@ -118,15 +121,8 @@ final class IntegrityJob implements JobRunner.Job {
 
     private void saveIfDue() {
         if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
-            save(node.isStandalone());
+            repair.savePosition(node.isStandalone());
             nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
-        }
-    }
-
-    private void save(boolean withEnd) {
-        repair.savePosition(withEnd);
-        if (node.isStandalone()) {
-            repair.saveStandaloneCommits();
         }
     }
 

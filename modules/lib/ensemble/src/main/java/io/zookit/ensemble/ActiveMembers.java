@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ final class ActiveMembers {
      * Called before the event loop and the log thread run.
      */
     void begin() {
-        if (!known.equals(settings.configured())) {
+        if (known.version() != 0 && !known.equals(settings.configured())) {
             listener.stored(known);
             moveClients(settings.configured(), known);
         }
@@ -61,10 +62,16 @@ final class ActiveMembers {
         moveClients(before, next);
         if (settings.zab().reconfigEnabled()) {
             bridge.store(() -> {
-                stored.save(next);
-                listener.stored(next);
+                if (stored.isCommitted(next)) {
+                    listener.stored(next);
+                }
             });
         }
+    }
+
+    /** Saves the memberships after all earlier storage operations. */
+    void save(KnownMemberships memberships, Membership active) {
+        bridge.store(() -> stored.save(memberships, active));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -228,6 +229,11 @@ final class EffectDispatcher implements ZabEffects {
         updateStatus();
         members.change(membership);
         replica.membershipChanged(membership.text());
+    }
+
+    @Override
+    public void saveMemberships(KnownMemberships known, Membership active) {
+        members.save(known, active);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
+import io.zookit.wire.Fork;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.ZabNode;
@@ -69,11 +70,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         return status;
     }
 
-    /**
-     * Loads the stored state and schedules the start of the node on the event loop.
-     *
-     * @throws CopiedDataException if the data was copied from another host
-     */
+    /** Loads the stored state and schedules the start of the node on the event loop. */
     @Override
     public void start(Replica server, long lastZxid) {
         if (!(server instanceof EnsembleReplica replica)) {
@@ -100,16 +97,9 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                 bridge,
                 parts().links(),
                 settings.zab().limits().linkBytesMax());
-        StoredMembership stored = new StoredMembership(replica.storage());
-        StoredMembership.Recovered recovered = recover(stored, history);
-        Membership active = recovered.counts();
-        String copied = CopiedData.problem(settings, active, parts().hosts());
-        if (copied != null) {
-            throw new CopiedDataException(copied);
-        }
-        if (!settings.zab().observerLimits().shadow()) {
-            StoredMembership.compare(settings.configured(), active);
-        }
+        StoredMembership stored = new StoredMembership(replica.storage(), settings);
+        StoredMembership.Startup recovered = stored.start();
+        Membership active = recovered.active();
         ActiveMembers members = new ActiveMembers(settings, replica, bridge, stored, parts().listener(), active);
         EffectDispatcher dispatcher = new EffectDispatcher(replica, parts(), transfer, status, members);
         ZabNode node = new ZabNode(
@@ -120,6 +110,9 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                 bridge,
                 dispatcher);
         node.publishAttributes(MemberState.validate(replica.initialAttributes()));
+        node.storedMemberships(recovered.known());
+        Fork fork = history.fork(node.lastZxid());
+        node.storedFork(fork == Fork.CONFLICT && parts().missingData().isExpected() ? Fork.STANDALONE : fork);
         if (recovered.undecided() != null) {
             node.recoveredMembership(recovered.undecided());
         }
@@ -127,12 +120,6 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         members.begin();
         LatencyRecorder times = new LatencyRecorder(replica, parts().clock().monotonicMillis());
         return new Running(node, replica, bridge, transfer, dispatcher, members, times);
-    }
-
-    private StoredMembership.Recovered recover(StoredMembership stored, StoredHistory history) {
-        return settings.zab().reconfigEnabled()
-                ? stored.recover(stored.newest(settings.configured()), history.newestSnapshot())
-                : new StoredMembership.Recovered(settings.configured(), null);
     }
 
     /** Returns the voting policy for the case that this server has no data. */

@@ -14,7 +14,6 @@ import java.util.random.RandomGenerator;
  *     pipeline has finished its current batch of work
  * @param clock the source of time
  * @param random the only source of randomness
- * @param hosts resolves host names
  * @param missingData reports missing data to the operator
  * @param listener is notified of membership changes
  */
@@ -25,6 +24,6 @@ public record MemberParts(
         Executor requests,
         ServerClock clock,
         RandomGenerator random,
-        Hosts hosts,
+
         MissingData missingData,
         MembershipListener listener) {}

@@ -8,14 +8,7 @@ import io.zookit.zab.membership.Membership;
  *
  * @param zab the settings of the Zab node, including this server's id
  * @param configured the membership in the configuration
- * @param listensEverywhere whether the server listens on all addresses, so that its configured address need not belong
- *     to this host
  * @param standaloneEnabled whether the ensemble must keep at least two voters
  * @param autocreate whether a server without data votes as long as no other server has data
  */
-public record MemberSettings(
-        ZabSettings zab,
-        Membership configured,
-        boolean listensEverywhere,
-        boolean standaloneEnabled,
-        boolean autocreate) {}
+public record MemberSettings(ZabSettings zab, Membership configured, boolean standaloneEnabled, boolean autocreate) {}

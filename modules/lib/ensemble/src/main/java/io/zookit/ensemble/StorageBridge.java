@@ -2,6 +2,7 @@ package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.wire.Fork;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.Unsynced;
@@ -87,6 +88,11 @@ final class StorageBridge implements StorageEffects {
             history.saveUnsynced(unsynced);
             report(node -> node.unsyncedSaved(unsynced));
         });
+    }
+
+    @Override
+    public void saveFork(Fork fork, long lastZxid) {
+        store(() -> history.saveFork(fork, lastZxid));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.wire.Fork;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
@@ -178,6 +179,22 @@ public final class StoredHistory {
         if (!Arrays.equals(value, storage.values().get(name))) {
             storage.values().put(name, value);
         }
+    }
+
+    /** Returns the fork marker of the history that ends with a zxid. */
+    Fork fork(long lastZxid) {
+        byte[] value = storage.values().get(Fork.STORED_AS);
+        return value == null ? Fork.NONE : Fork.parse(new String(value, StandardCharsets.US_ASCII), lastZxid);
+    }
+
+    void saveFork(Fork fork, long lastZxid) {
+        save(Fork.STORED_AS, fork.text(lastZxid));
+    }
+
+    /** Returns whether there are transactions, and only a standalone server has used them. */
+    boolean isOnlyStandalone() {
+        long last = Math.max(storage.log().lastZxid(), newestSnapshot());
+        return last != 0 && Zxid.epoch(last) == 0 && acceptedEpoch() == 0;
     }
 
     /** Returns the last saved sync mark. */

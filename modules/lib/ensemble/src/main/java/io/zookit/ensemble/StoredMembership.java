@@ -5,11 +5,16 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,57 +35,97 @@ public final class StoredMembership {
     private static final int HEX = 16;
 
     private final Storage storage;
+    private final MemberSettings settings;
+    private final MembershipText configured;
+    /** The stored memberships. Used by the log thread once it runs, like {@code linesComment}. */
+    private KnownMemberships known;
+    /** See {@link MembershipRules#linesComment}. */
+    private String linesComment;
 
     /**
-     * Creates a view of a storage.
+     * Reads the stored value.
      *
      * @param storage an open storage
      */
-    public StoredMembership(Storage storage) {
+    public StoredMembership(Storage storage, MemberSettings settings) {
         this.storage = storage;
-    }
-
-    /**
-     * Returns the stored membership if it is newer than the configured one, otherwise the configured one. Server lines
-     * without a version never win, even if this server has seen no reconfiguration: it may have missed one, and the
-     * lines may list servers that have not been added yet.
-     */
-    public Membership newest(Membership configured) {
+        this.settings = settings;
+        this.configured = settings.configured().toText();
         byte[] value = storage.values().get(Membership.STORED_AS);
-        if (value == null) {
-            return configured;
-        }
-        Membership stored;
+        String text = value == null ? "" : new String(value, StandardCharsets.UTF_8);
+        this.linesComment = MembershipRules.linesCommentIn(text);
         try {
-            stored = Membership.parse(value);
+            this.known = KnownMemberships.parseStored(text);
+            known.all().forEach(Membership::of);
         } catch (MembershipFormatException e) {
             throw new CorruptStorageException(storage.location() + ": the value " + Membership.STORED_AS
                     + " is not a valid membership: " + e.getMessage());
-        }
-        return stored.version() <= configured.version() ? configured : stored;
-    }
-
-    /** Logs a warning if the configured membership differs from the active one. */
-    static void compare(Membership configured, Membership counts) {
-        if (counts != configured && !counts.withVersion(configured.version()).equals(configured)) {
-            LOG.warn(
-                    "Using the stored membership (version {}: {}) instead of the configured one (version"
-                            + " {}: {}). With reconfigEnabled=true, edited server lines have no effect. Change the"
-                            + " membership with zkTool.sh member, or stop all members and use zkTool.sh stored-membership --replace",
-                    Long.toHexString(counts.version()),
-                    CopiedData.hosts(counts),
-                    Long.toHexString(configured.version()),
-                    CopiedData.hosts(configured));
         }
     }
 
     /**
      * The membership state at startup.
      *
+     * @param undecided a logged reconfiguration of the active membership that is not known to be committed
+     * @param known the memberships that the active one continues or replaces
+     */
+    public record Startup(Membership active, @Nullable Membership undecided, KnownMemberships known) {}
+
+    /** Recovers the stored memberships and applies the {@link MembershipRules}. Call once, before the log thread starts. */
+    public Startup start() {
+        StoredHistory history = new StoredHistory(storage);
+        ServerLine self = configured.servers().get(settings.zab().serverId());
+        if (known.committed() == null && self != null && history.isOnlyStandalone()) {
+            write(KnownMemberships.of(MembershipText.parse(self.withVote(true).toString())));
+        }
+        Membership logged = settings.zab().reconfigEnabled() ? recoverLog(history.newestSnapshot()) : null;
+        MembershipRules.Source source = source(known.committed());
+        if (logged != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
+            source = source(logged.toText());
+        }
+        if (source == MembershipRules.Source.STORED && configured.version() == 0) {
+            linesComment = MembershipRules.linesComment(configured);
+        } else if (linesComment.isEmpty()) {
+            linesComment = MembershipRules.NO_LINES;
+        }
+        return switch (source) {
+            case CONFIGURATION -> new Startup(settings.configured(), logged, known);
+            case STORED -> new Startup(Membership.of(known.all().get(0)), logged, known);
+            case PROVISIONAL_LINES ->
+                new Startup(
+                        settings.configured().withVersion(0),
+                        null,
+                        logged == null ? known : known.withUndecided(logged.toText()));
+        };
+    }
+
+    private MembershipRules.Source source(@Nullable MembershipText stored) {
+        return MembershipRules.source(
+                settings.zab().serverId(), settings.zab().reconfigEnabled(), configured, stored, linesComment);
+    }
+
+    /**
+     * Stores the committed reconfigurations of the log, and returns the undecided one. Those before the first known version are
+     * ignored, because lines without a version have replaced them.
+     */
+    private @Nullable Membership recoverLog(long snapshotZxid) {
+        long version = Math.max(configured.version(), known.version());
+        if (version == 0 && !known.undecided().isEmpty()) {
+            version = known.undecided().get(0).version() - 1;
+        }
+        return version <= 0
+                ? null
+                : recover(settings.configured().withVersion(version), snapshotZxid)
+                        .undecided();
+    }
+
+    /**
+     * The result of scanning the log.
+     *
      * @param counts the committed membership
      * @param undecided the last logged reconfiguration if it is not known to be committed, otherwise {@code null}
      */
-    public record Recovered(Membership counts, @Nullable Membership undecided) {}
+    record Recovered(Membership counts, @Nullable Membership undecided) {}
 
     /**
      * Scans the log for reconfigurations that are newer than a membership. The reconfigurations that the newest
@@ -96,7 +141,7 @@ public final class StoredMembership {
      * <p>The part of the log that precedes the newest snapshot can be long. That part is skipped once {@link #settle}
      * has recorded that its reconfigurations are stored.
      */
-    public Recovered recover(Membership newest, long snapshotZxid) {
+    Recovered recover(Membership newest, long snapshotZxid) {
         try {
             return recover(newest, snapshotZxid, settledZxid());
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
@@ -107,7 +152,7 @@ public final class StoredMembership {
             if (committed.version() <= newest.version()) {
                 return recover(newest, snapshotZxid, snapshotZxid);
             }
-            save(committed);
+            saveRecovered(committed);
             return recover(committed, snapshotZxid, snapshotZxid);
         }
     }
@@ -137,7 +182,7 @@ public final class StoredMembership {
             }
         }
         if (counts != newest) {
-            save(counts);
+            saveRecovered(counts);
         }
         settle(snapshotZxid);
         return new Recovered(counts, undecided);
@@ -184,8 +229,37 @@ public final class StoredMembership {
         }
     }
 
-    /** Durably saves a membership. Called on the log thread after earlier appends, or before that thread starts. */
-    void save(Membership membership) {
-        storage.values().put(Membership.STORED_AS, membership.text().getBytes(StandardCharsets.UTF_8));
+    private void saveRecovered(Membership committed) {
+        write(known.withCommitted(committed.toText(), 0));
+    }
+
+    /** Returns whether a membership is the stored one. Called on the log thread. */
+    boolean isCommitted(Membership members) {
+        MembershipText committed = known.committed();
+        return committed != null && Membership.of(committed).equals(members);
+    }
+
+    /**
+     * Durably saves the memberships. A newer one that lists this server supersedes the configured lines, unless they are an edit
+     * that is about to replace it. Called on the log thread after earlier appends.
+     */
+    void save(KnownMemberships next, Membership active) {
+        MembershipText committed = next.all().get(0);
+        boolean isNewer = known.committed() == null || next.version() > known.version();
+        boolean supersedes = isNewer
+                && next.version() == active.version()
+                && committed.servers().containsKey(settings.zab().serverId());
+        if (configured.version() == 0 && (supersedes || committed.lines().equals(configured.lines()))) {
+            linesComment = MembershipRules.linesComment(configured);
+        }
+        write(next);
+    }
+
+    private void write(KnownMemberships next) {
+        known = next;
+        byte[] value = (linesComment + next.storedText()).getBytes(StandardCharsets.UTF_8);
+        if (!Arrays.equals(value, storage.values().get(Membership.STORED_AS))) {
+            storage.values().put(Membership.STORED_AS, value);
+        }
     }
 }

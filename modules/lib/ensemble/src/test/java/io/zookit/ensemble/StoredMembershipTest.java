@@ -15,7 +15,9 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.TxnCodec;
+import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,15 +30,17 @@ import org.junit.jupiter.api.Test;
 class StoredMembershipTest {
     private static final Membership CONFIGURED = Membership.parse("server.1=a:1:2\nserver.2=b:1:2");
     private static final Membership NEXT = Membership.parse("server.1=a:1:2\nserver.3=c:1:2");
+    private static final Membership EDITED = Membership.parse("server.1=a:1:2\nserver.5=e:1:2");
     private static final Membership LAST = Membership.parse("server.3=c:1:2\nserver.4=d:1:2");
 
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("membership"), Path.of("membership"));
-    private final StoredMembership stored = new StoredMembership(storage);
+    private StoredMembership stored;
 
     @BeforeEach
     void reconfigured() {
         storage.open();
+        stored = open(CONFIGURED, true);
         storage.log().append(Zxid.of(1, 1), new byte[64]);
         append(Zxid.of(1, 2), NEXT);
         storage.log().append(Zxid.of(1, 3), new byte[64]);
@@ -75,13 +79,13 @@ class StoredMembershipTest {
     void membershipInASnapshotSurvivesLogPurge() {
         stored.recover(CONFIGURED, Zxid.of(1, 3));
         storage.log().truncateAfter(0);
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), stored.newest(CONFIGURED));
+        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
     }
 
     @Test
     void uncommittedMembershipIsNotSaved() {
         stored.recover(CONFIGURED, Zxid.of(1, 1));
-        assertEquals(CONFIGURED, stored.newest(CONFIGURED));
+        assertEquals(CONFIGURED, saved());
     }
 
     @Test
@@ -98,7 +102,7 @@ class StoredMembershipTest {
     void logBeforeSnapshotIsScannedOnce() {
         snapshot(Zxid.of(1, 3));
         stored.recover(CONFIGURED, Zxid.of(1, 3));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), stored.newest(CONFIGURED));
+        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
         append(Zxid.of(1, 4), LAST);
         storage.log().sync();
         // With the members that were stored then, so that the log alone could tell of the first change.
@@ -119,7 +123,7 @@ class StoredMembershipTest {
     void reconfigurationBeforeAGapDoesNotApplyUnlessTheSnapshotHasIt() {
         receiveSnapshot(CONFIGURED);
         assertEquals(new StoredMembership.Recovered(CONFIGURED, null), stored.recover(CONFIGURED, Zxid.of(2, 5)));
-        assertEquals(CONFIGURED, stored.newest(CONFIGURED));
+        assertEquals(CONFIGURED, saved());
     }
 
     @Test
@@ -149,8 +153,93 @@ class StoredMembershipTest {
 
     @Test
     void savedMembershipIsReloaded() {
-        assertEquals(CONFIGURED, stored.newest(CONFIGURED));
-        stored.save(NEXT.withVersion(Zxid.of(1, 2)));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), stored.newest(CONFIGURED));
+        assertEquals(CONFIGURED, saved());
+        activate(stored, NEXT.withVersion(Zxid.of(1, 2)));
+        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
+    }
+
+    @Test
+    void withoutAStoredMembershipTheLinesReplaceLoggedReconfigurations() {
+        snapshot(Zxid.of(1, 3));
+        assertEquals(new StoredMembership.Startup(CONFIGURED, null, KnownMemberships.NONE), stored.start());
+    }
+
+    @Test
+    void unchangedLinesKeepALoggedReconfigurationAndEditedOnesNeedItsQuorum() {
+        Membership first = CONFIGURED.withVersion(Zxid.of(1, 0));
+        Membership logged = NEXT.withVersion(Zxid.of(1, 2));
+        activate(stored, first);
+        assertEquals(
+                new StoredMembership.Startup(first, logged, KnownMemberships.of(first.toText())),
+                open(CONFIGURED, true).start());
+        assertEquals(
+                new StoredMembership.Startup(
+                        EDITED, null, KnownMemberships.of(first.toText()).withUndecided(logged.toText())),
+                open(EDITED, true).start());
+    }
+
+    @Test
+    void aReconfigurationIsFoundAfterACrashBeforeTheFirstActivation() {
+        stored.save(
+                KnownMemberships.NONE.withUndecided(
+                        CONFIGURED.withVersion(Zxid.of(1, 0)).toText()),
+                CONFIGURED);
+        assertEquals(
+                NEXT.withVersion(Zxid.of(1, 2)), open(CONFIGURED, true).start().undecided());
+    }
+
+    @Test
+    void anEditThatARollingRestartIgnoredAppliesAtTheNextStart() {
+        Membership running = NEXT.withVersion(Zxid.of(1, 2));
+        activate(stored, running);
+        StoredMembership rolled = open(EDITED, true);
+        rolled.start();
+        activate(rolled, running);
+        assertEquals(EDITED, open(EDITED, true).start().active());
+        assertEquals(running, open(CONFIGURED, true).start().active());
+    }
+
+    @Test
+    void dataWithoutAHashKeepsItsReconfigurationAndThenAcceptsEdits() {
+        Membership running = NEXT.withVersion(Zxid.of(1, 2));
+        storage.values().put(Membership.STORED_AS, running.text().getBytes(StandardCharsets.UTF_8));
+        StoredMembership upgraded = open(CONFIGURED, true);
+        assertEquals(running, upgraded.start().active());
+        activate(upgraded, running);
+        assertEquals(running, open(CONFIGURED, true).start().active());
+        assertEquals(EDITED, open(EDITED, true).start().active());
+    }
+
+    @Test
+    void enablingReconfigurationAgainRevivesNoOldMembership() {
+        activate(stored, NEXT.withVersion(Zxid.of(1, 2)));
+        StoredMembership disabled = open(CONFIGURED, false);
+        activate(disabled, disabled.start().active());
+        assertEquals(
+                new StoredMembership.Startup(CONFIGURED, null, KnownMemberships.of(CONFIGURED.toText())),
+                open(CONFIGURED, true).start());
+    }
+
+    @Test
+    void standaloneDataIsItsOwnQuorum() {
+        storage.log().truncateAfter(0);
+        snapshot(5);
+        stored.start();
+        assertEquals(Membership.parse("server.1=a:1:2"), saved());
+    }
+
+    private StoredMembership open(Membership lines, boolean reconfigEnabled) {
+        return new StoredMembership(
+                storage,
+                new MemberSettings(ZabSettings.of(1, 100, 10, 5).withReconfig(reconfigEnabled), lines, false, true));
+    }
+
+    private static void activate(StoredMembership in, Membership members) {
+        in.save(KnownMemberships.of(members.toText()), members);
+    }
+
+    private Membership saved() {
+        byte[] value = storage.values().get(Membership.STORED_AS);
+        return value == null ? CONFIGURED : Membership.parse(value);
     }
 }

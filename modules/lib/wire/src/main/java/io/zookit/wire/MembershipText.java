@@ -3,7 +3,9 @@ package io.zookit.wire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -89,6 +91,34 @@ public record MembershipText(
         } catch (NumberFormatException notANumber) {
             throw new MembershipFormatException("\"" + text + "\" is not a number.");
         }
+    }
+
+    /** Returns the ids of the voters. */
+    public SortedSet<Long> voters() {
+        SortedSet<Long> voters = new TreeSet<>();
+        for (ServerLine server : servers.values()) {
+            if (server.voter()) {
+                voters.add(server.id());
+            }
+        }
+        return voters;
+    }
+
+    /** Returns the quorum rule. */
+    public Quorum quorum() {
+        return Quorum.of(voters(), groups, weights);
+    }
+
+    /** Returns whether another membership has the same voters, groups and weights, whatever their addresses. */
+    public boolean hasQuorumOf(MembershipText other) {
+        return groups.isEmpty() && other.groups.isEmpty()
+                ? voters().equals(other.voters())
+                : quorum().equals(other.quorum());
+    }
+
+    /** Returns a copy with another version. */
+    public MembershipText withVersion(long next) {
+        return new MembershipText(next, servers, groups, weights);
     }
 
     /** Returns the server lines, followed by the groups and the weight of each voter if there are groups. */

@@ -118,6 +118,8 @@ final class Roles implements Transitions {
     @Override
     public void serve(long epoch) {
         serving = true;
+        members.served();
+        storage.fork().clear();
         outage.serviceStarted(epoch, role.leader());
         election.eligibility().restore();
         storage.floor().resetConflicts();

@@ -2,7 +2,8 @@ package io.zookit.zab;
 
 import io.zookit.model.Check;
 import io.zookit.wire.ElectionNotification;
-import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.Fork;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.LearnerCounts;
@@ -17,6 +18,7 @@ import io.zookit.zab.leader.Leading;
 import io.zookit.zab.learner.LearnerRole;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.MembershipStatus;
+import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.storage.LocalStorage;
@@ -94,6 +96,18 @@ public final class ZabNode {
     public void recoveredMembership(Membership proposed) {
         Check.state(!started, "a recovered membership must be set before the start");
         members.proposed(proposed);
+    }
+
+    /** Reports what {@link ZabEffects#saveMemberships} has saved. Call before {@link #start}. */
+    public void storedMemberships(KnownMemberships known) {
+        Check.state(!started, "the stored memberships must be set before the start");
+        members.recovered(known);
+    }
+
+    /** Reports the stored fork marker. Call before {@link #start}. */
+    public void storedFork(Fork fork) {
+        Check.state(!started, "the fork marker must be set before the start");
+        storage.fork().recovered(fork);
     }
 
     // ---- time
@@ -179,7 +193,7 @@ public final class ZabNode {
             return;
         }
         if (looking) {
-            adoptNewerMembership(vote.config());
+            adoptNewerMembership(serverId, vote.config());
         }
         if (!members.isVoter(serverId)) {
             if (election.mayRespond(serverId, vote)) {
@@ -220,26 +234,16 @@ public final class ZabNode {
         if (members.isVoter(members.self()) || !members.reconfigEnabled()) {
             return false;
         }
-        Membership theirs = membershipIn(vote.config());
-        return theirs != null && theirs.version() < members.active().version() && election.mayRespond(serverId, vote);
+        VotedMembership theirs = VotedMembership.in(vote.config());
+        return theirs != null
+                && theirs.active().version() < members.active().version()
+                && election.mayRespond(serverId, vote);
     }
 
-    /** Adopts a newer membership from a vote, since a reconfiguration may have been missed. Ignores malformed text. */
-    private void adoptNewerMembership(byte @Nullable [] config) {
-        Membership theirs = members.reconfigEnabled() ? membershipIn(config) : null;
-        // Votes carry only committed memberships, so adopt the sender's membership even if this server still records
-        // that membership as uncommitted.
-        if (theirs != null && theirs.version() > members.active().version()) {
-            members.adopt(theirs);
+    private void adoptNewerMembership(long serverId, byte @Nullable [] config) {
+        VotedMembership theirs = members.reconfigEnabled() ? VotedMembership.in(config) : null;
+        if (theirs != null && !storage.fork().isConflict() && members.adoptFromVote(serverId, theirs.active())) {
             roles.look();
-        }
-    }
-
-    private static @Nullable Membership membershipIn(byte @Nullable [] config) {
-        try {
-            return config == null ? null : Membership.parse(config);
-        } catch (MembershipFormatException e) {
-            return null;
         }
     }
 
@@ -351,6 +355,7 @@ public final class ZabNode {
     public void snapshotMembers(Membership next) {
         if (isRunning()
                 && members.reconfigEnabled()
+                && !members.isSuperseded(next)
                 && next.version() > members.active().version()) {
             if (role() instanceof LearnerRole learner) {
                 learner.adopt(next);
@@ -583,6 +588,11 @@ public final class ZabNode {
     /** Returns the zxid last passed to {@link ZabEffects#commit}, or 0 before the first commit. */
     public long committedZxid() {
         return storage.committedZxid();
+    }
+
+    /** Returns the memberships whose quorums this server needs in addition to the active one, because lines were edited. */
+    public KnownMemberships formerMemberships() {
+        return members.isProvisional() ? members.known() : KnownMemberships.NONE;
     }
 
     /** Returns the active membership. */

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Which membership a learner activates during a synchronization. */
 class PendingMembershipTest {
     private final NodeHistory accepted = acceptedFollower("reconfig on");
+    private final NodeHistory versioned = acceptedFollower("version 1/0 reconfig on");
 
     @Test
     void activatesNoReconfigurationThatIsMissingFromItsLog() {
@@ -23,7 +24,7 @@ class PendingMembershipTest {
 
     @Test
     void activatesTheMembershipOfACompleteSnapshotAfterTheLeaderIsLost() {
-        NodeHistory lost = accepted.then("from -1 SNAP 1/9", "cut -1");
+        NodeHistory lost = versioned.then("from -1 SNAP 1/9", "cut -1");
         assertEquals(List.of("members [2, 3, 5] version 1/8"), lost.effectsOf("snapshot-members 1/8 2 3 5"));
         lost.then("snapshot-members 1/8 2 3 5", "installed 1/9")
                 .assertEffect("time 60", "vote to 3: LOOKING 2 1/9 round 2 epoch 1 members [2, 3, 5] version 1/8");
@@ -31,7 +32,8 @@ class PendingMembershipTest {
 
     @Test
     void onlyALaterReconfigurationInTheLogProvesACommitWhenTheLeaderIsLost() {
-        NodeHistory two = accepted.then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3 4")
+        NodeHistory two = versioned
+                .then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3 4")
                 .then("from -1 COMMIT 1/4", "from -1 RECONFIGURATION 1/5 1 2 3");
         assertEquals(List.of("members [1, 2, 3, 4] version 1/4"), activatedAtCut(two));
         assertEquals(List.of(), activatedAtCut(two.then("from -1 NEWLEADER 2 members 1/7 1 2")));
@@ -59,6 +61,14 @@ class PendingMembershipTest {
             again.then("from -2 NEWLEADER 3 members " + version + " 1 2 3", "saved 3 3")
                     .assertEffect("from -2 UPTODATE", "members [1, 2, 3] version " + version);
         }
+    }
+
+    @Test
+    void ignoresTheMembershipsInTheHistoryOfALeaderWithEditedLines() {
+        accepted.then("from -1 SNAP 1/9").assertIgnores("snapshot-members 1/8 2 3 5");
+        NodeHistory two = accepted.then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3 4")
+                .then("from -1 COMMIT 1/4", "from -1 RECONFIGURATION 1/5 1 2 3");
+        assertEquals(List.of(), activatedAtCut(two));
     }
 
     private static List<String> activatedAtCut(NodeHistory learner) {

@@ -61,7 +61,7 @@ class VoteCountingTest {
 
     @Test
     void doesNotVoteForTheDesignatedLeaderAfterItsDataHasDiverged() {
-        NodeHistory pausing = acceptedFollower("reconfig on")
+        NodeHistory pausing = acceptedFollower("version 1/0 reconfig on")
                 .then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3", "from -1 ACTIVATE 1/4 leader 1");
         pausing.assertEffect("time 100", "vote to 3: LOOKING 1 1/4 round 2");
         pausing.then("diverged").assertEffect("time 100", "vote to 3: LOOKING - 0/0 round 2");

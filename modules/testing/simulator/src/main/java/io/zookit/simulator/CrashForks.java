@@ -2,13 +2,13 @@ package io.zookit.simulator;
 
 import io.zookit.ensemble.StoredMembership;
 import io.zookit.model.Zxid;
-import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.Quorum;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
@@ -102,31 +102,26 @@ final class CrashForks {
      */
     private void mustNotBeElected(
             long id, StoredDataView candidate, Map<Long, StoredDataView> voters, StoredTxn missing) {
-        StoredMembership.Recovered members = members(candidate);
-        Membership counts = members.counts();
+        StoredMembership.Startup members = candidate.members(world.server(id).settings());
+        Membership counts = members.active();
         Membership undecided = members.undecided();
         Set<Long> followers = new TreeSet<>();
         voters.forEach((other, left) -> {
-            long version = members(left).counts().version();
+            long version = left.members(world.server(other).settings()).active().version();
             if (!isBetter(left, candidate) && version <= counts.version()) {
                 followers.add(other);
             }
         });
         boolean mayLead = counts.isVoter(id) || (undecided != null && undecided.isVoter(id));
         Quorum enough = undecided == null ? counts.quorum() : new Quorum.Both(counts.quorum(), undecided.quorum());
-        if (mayLead && enough.contains(followers)) {
+        if (mayLead
+                && MembershipRules.requiredQuorum(enough, counts.toText(), members.known())
+                        .contains(followers)) {
             throw new Violation(
                     "I11",
                     "after a loss of all power the servers " + followers + " could elect " + id + ", which is without "
                             + Zxid.text(missing.zxid()));
         }
-    }
-
-    private StoredMembership.Recovered members(StoredDataView left) {
-        Membership configured = Ensemble.membership(world.options);
-        return world.options.faults().contains(Fault.RECONFIG)
-                ? left.members(configured)
-                : new StoredMembership.Recovered(configured, null);
     }
 
     private static boolean isBetter(StoredDataView one, StoredDataView other) {

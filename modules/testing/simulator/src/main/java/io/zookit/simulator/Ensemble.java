@@ -51,9 +51,14 @@ final class Ensemble {
      * @param voters whether each server is a voter, by id
      */
     static Membership membership(SortedMap<Long, Boolean> voters) {
+        return membership(voters, "");
+    }
+
+    /** Creates a membership whose host names end with a domain. The simulated network connects servers by their ids. */
+    static Membership membership(SortedMap<Long, Boolean> voters, String domain) {
         SortedMap<Long, ServerLine> members = new TreeMap<>();
         voters.forEach((id, votes) -> {
-            ServerLine.Address address = new ServerLine.Address(SimulatedHosts.name(id), QUORUM_PORT, ELECTION_PORT);
+            ServerLine.Address address = new ServerLine.Address("machine" + id + domain, QUORUM_PORT, ELECTION_PORT);
             members.put(id, new ServerLine(id, List.of(address), votes, ""));
         });
         return new Membership(0, members, new TreeMap<>(), new TreeMap<>());

@@ -89,14 +89,12 @@ final class ServerProcess implements StorageListener {
         quorum = new QuorumWires(world, server, this, chance.named("quorum"));
         notifiesCycleEnd = chance.named("rounds").coin();
         apache = new ApacheEmulation(world, server, this);
-        member = member(options);
+        member = newMember();
         replica = new Replica(world, server, this, chance.named("replica"));
     }
 
-    private SimulatedConsensus member(SimulationOptions options) {
-        Membership configured = Ensemble.membership(options);
-        MemberSettings settings =
-                new MemberSettings(Ensemble.settings(server.id(), options), configured, false, false, true);
+    private SimulatedConsensus newMember() {
+        MemberSettings settings = server.settings();
         MemberParts parts = new MemberParts(
                 election,
                 quorum,
@@ -104,11 +102,11 @@ final class ServerProcess implements StorageListener {
                 this::request,
                 server.clock(),
                 chance.named("member").random(),
-                new SimulatedHosts(server.id()),
                 server.missingData(),
                 new MembershipListener() {
                     @Override
                     public void changed(Membership before, Membership next) {
+                        world.checkers.members().activated(next);
                         world.trace(
                                 server.id(),
                                 "members",

@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.ensemble.MemberSettings;
 import io.zookit.ensemble.MissingData;
 import io.zookit.integrity.StoredValues;
 import io.zookit.simulator.check.ServerView;
@@ -19,6 +20,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.SteppedThreads;
+import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -49,6 +51,7 @@ final class SimulatedServer implements ServerView {
     private @Nullable ServerProcess process;
     private @Nullable StoredDataView found;
     private int incarnation;
+    private Membership lines;
     private final RandomStream interruptions;
     private boolean wiped;
     private final EmptyStartDeclaration missingData;
@@ -66,6 +69,7 @@ final class SimulatedServer implements ServerView {
     SimulatedServer(World world, long id) {
         this.world = world;
         this.id = id;
+        lines = Ensemble.membership(world.options);
         chance = world.chance.named("server " + id);
         interruptions = world.chance.named("interruptions " + id);
         missingData = new EmptyStartDeclaration(world, this);
@@ -83,6 +87,15 @@ final class SimulatedServer implements ServerView {
     /** Returns the machine's index in the network. */
     int machine() {
         return (int) id - 1;
+    }
+
+    /** Returns the configuration with which the next process starts. */
+    MemberSettings settings() {
+        return new MemberSettings(Ensemble.settings(id, world.options), lines, false, true);
+    }
+
+    void editLines(Membership edited) {
+        lines = edited;
     }
 
     SkewedClock clock() {
@@ -443,7 +456,7 @@ final class SimulatedServer implements ServerView {
     private @Nullable StoredDataView openedAnyway(SimulatedDisk damaged) {
         try {
             StoredDataView data = read(world.storages, damaged);
-            data.readAll(Ensemble.membership(world.options));
+            data.readAll(settings());
             return data;
         } catch (StorageException refused) {
             return null;

@@ -43,6 +43,7 @@ public final class Simulation {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Nemesis nemesis;
     private final Operator operator;
+    private final LineEditor editor;
     private final FollowingClient follower;
     private final RecipeClients recipes;
     private final CrashForks forks;
@@ -64,6 +65,7 @@ public final class Simulation {
         }
         nemesis = new Nemesis(world, clients);
         operator = new Operator(world);
+        editor = new LineEditor(world);
         follower = new FollowingClient(world);
         recipes = new RecipeClients(world);
         forks = new CrashForks(world);
@@ -94,9 +96,11 @@ public final class Simulation {
     private SimulationResult run() {
         try {
             runWithFaults();
+            editor.finish();
             nemesis.stop();
             operator.stop();
             heal();
+            editor.check();
             awaitRepairs();
             if (world.servers.stream().anyMatch(SimulatedServer::isWrong)) {
                 // The remaining scenarios assume that no member leaves its role by itself.
@@ -154,6 +158,7 @@ public final class Simulation {
         clients.forEach(SimulatedClient::start);
         nemesis.start();
         operator.start();
+        editor.start();
         new StalledReaders(world).start();
         failovers.start();
         follower.start();

@@ -106,7 +106,9 @@ public record SimulationOptions(
             faults.add(Fault.OLD_LEADER);
         }
         RandomStream latest = new RandomStream(seed).named("latest options");
-        if (latest.percent(50)) {
+        if (LineEditor.isPartOf(seed)) {
+            faults.add(Fault.RECONFIG);
+        } else if (latest.percent(50)) {
             faults.add(Fault.WIPE);
         } else if (latest.percent(70)) {
             faults.add(Fault.RECONFIG);

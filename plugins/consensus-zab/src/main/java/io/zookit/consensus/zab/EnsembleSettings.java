@@ -240,7 +240,7 @@ record EnsembleSettings(
 
     /** Returns the settings that do not depend on the transport. */
     MemberSettings member() {
-        return new MemberSettings(zab, membership, listenOnAllAddresses, standaloneEnabled, autocreate);
+        return new MemberSettings(zab, membership, standaloneEnabled, autocreate);
     }
 
     /** Returns how long a peer may be silent during an exchange ({@code syncLimit}). */

@@ -1,6 +1,5 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.ensemble.CopiedDataException;
 import io.zookit.ensemble.EnsembleMember;
 import io.zookit.ensemble.MemberParts;
 import io.zookit.ensemble.MembershipListener;
@@ -65,7 +64,6 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
                 requests,
                 context.clock(),
                 context.random(),
-                new LocalHosts(),
                 settings.isShadow() ? new ShadowData(context.dataDirectory()) : new EmptyStart(context.dataDirectory()),
                 new MemberEvents());
     }
@@ -77,11 +75,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
 
     @Override
     public void start(Replica server, long lastZxid) {
-        try {
-            super.start(server, lastZxid);
-        } catch (CopiedDataException copied) {
-            throw context.settings().invalid(EnsembleSettings.MEMBERS.name(), String.valueOf(copied.getMessage()));
-        }
+        super.start(server, lastZxid);
         loopThread.start("consensus", loop::run);
         authenticator.start(threads);
         listen(reason -> submit(node -> node.failed(reason)));

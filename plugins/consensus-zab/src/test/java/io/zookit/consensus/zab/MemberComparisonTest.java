@@ -2,6 +2,7 @@ package io.zookit.consensus.zab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.wire.MembershipDifferences;
 import io.zookit.zab.membership.Membership;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ class MemberComparisonTest {
             Membership.parse("server.1=a:1:2\nserver.2=b:1:2;2181\nserver.3=c:1:2:observer\n");
 
     private static List<String> differences(String text) {
-        return MemberComparison.differences(THREE, Membership.parse(text));
+        return between(THREE, Membership.parse(text));
     }
 
     @Test
@@ -68,8 +69,10 @@ class MemberComparisonTest {
     @Test
     void theOrderAndTheCaseOfAddressesDoNotMatter() {
         assertEquals(
-                List.of(),
-                MemberComparison.differences(
-                        Membership.parse("server.1=B:1:2|a:3:4"), Membership.parse("server.1=a:3:4|b:1:2")));
+                List.of(), between(Membership.parse("server.1=B:1:2|a:3:4"), Membership.parse("server.1=a:3:4|b:1:2")));
+    }
+
+    private static List<String> between(Membership ours, Membership theirs) {
+        return MembershipDifferences.between(ours.toText(), theirs.toText());
     }
 }

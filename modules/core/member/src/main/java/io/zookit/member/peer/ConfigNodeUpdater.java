@@ -1,6 +1,7 @@
 package io.zookit.member.peer;
 
 import io.zookit.model.ZnodePath;
+import io.zookit.model.Zxid;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.spi.ServerClock;
@@ -62,6 +63,18 @@ public final class ConfigNodeUpdater {
         Znode config = state.tree().find(ZnodePath.CONFIG);
         if (members != null && (config == null || config.mzxid() <= version(members))) {
             store(members, version(members));
+        }
+    }
+
+    /** Restores the znode if a synchronization has applied a reconfiguration that edited server lines have since replaced. */
+    public void roleStarted() {
+        String members = text;
+        Znode config = state.tree().find(ZnodePath.CONFIG);
+        if (members != null && config != null) {
+            long version = version(members);
+            if (Zxid.counter(version) == 0 && (version == 0 ? config.mzxid() != 0 : config.mzxid() < version)) {
+                store(members, version);
+            }
         }
     }
 

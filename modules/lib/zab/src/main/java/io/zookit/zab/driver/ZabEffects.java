@@ -1,6 +1,7 @@
 package io.zookit.zab.driver;
 
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -151,6 +152,9 @@ public interface ZabEffects {
      * Reports a new active membership. The driver saves it durably and updates the links and the configuration file.
      */
     void membershipChanged(Membership membership);
+
+    /** Durably saves the memberships for {@code ZabNode.storedMemberships}, before any later storage effect. */
+    default void saveMemberships(KnownMemberships known, Membership active) {}
 
     /** Reports that the node has stopped permanently and ignores all further events. The process should exit. */
     void stopped(String reason);

@@ -358,11 +358,15 @@ public final class Election {
             configOf = members.active();
             config = configOf.text();
         }
+        // The membership of a conflicting history must not replace that of the others.
+        String text = comments
+                + (members.isProvisional() ? members.known().voteComments() : "")
+                + (storage.fork().isConflict() ? configOf.withVersion(0).text() : config);
         CommitFloor floor = storage.floor();
         if (floor.zxid() == 0) {
-            return (comments + config).getBytes(StandardCharsets.UTF_8);
+            return text.getBytes(StandardCharsets.UTF_8);
         }
         FirstWrite firstWrite = FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
-        return HistoryOrigin.addTo(comments + config + firstWrite.comment(), floor.origin());
+        return HistoryOrigin.addTo(text + firstWrite.comment(), floor.origin());
     }
 }

@@ -198,9 +198,9 @@ public final class Eligibility {
         isolatedUntilMillis = Long.MIN_VALUE;
     }
 
-    /** Returns whether this server could not lead now, because its storage is stalled or it may be unable to receive. */
+    /** Returns whether this server could not lead now: its history conflicts, its storage is stalled, or it may be unable to receive. */
     boolean cannotLead() {
-        return storage.stalls().isStalled() || clock.nowMillis() < isolatedUntilMillis;
+        return storage.fork().isConflict() || storage.stalls().isStalled() || clock.nowMillis() < isolatedUntilMillis;
     }
 
     /**

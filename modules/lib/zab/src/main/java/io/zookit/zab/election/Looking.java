@@ -3,6 +3,7 @@ package io.zookit.zab.election;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
@@ -15,6 +16,7 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,6 +40,7 @@ public final class Looking extends ActiveRole {
     private final Election election;
     private final RetryPolicy retries;
     private final Transitions transitions;
+    private final ConflictResolution conflict;
 
     /** The latest vote of each server in this round, whether it is looking or already has a leader. */
     private final Map<Long, ElectionNotification> ofRound = new TreeMap<>();
@@ -96,6 +99,7 @@ public final class Looking extends ActiveRole {
         this.election = election;
         this.retries = retries;
         this.transitions = transitions;
+        this.conflict = new ConflictResolution(storage, members, election.peers());
     }
 
     @Override
@@ -171,6 +175,7 @@ public final class Looking extends ActiveRole {
 
     private void begin() {
         voting = true;
+        conflict.check();
         storage.epochs().raiseTo(Zxid.epoch(storage.log().lastZxid()));
         election.round(election.round() + 1);
         unableToLead = election.eligibility().cannotLead();
@@ -266,6 +271,7 @@ public final class Looking extends ActiveRole {
 
     private void count(long serverId, ElectionNotification vote) {
         election.eligibility().voteArrived();
+        conflict.voteReceived(serverId, vote);
         if (voting && unableToLead && !election.eligibility().cannotLead()) {
             voteAgain();
             if (hasEnded()) {
@@ -349,13 +355,13 @@ public final class Looking extends ActiveRole {
      * Votes although this server has lost its data, if the servers that still have data are too few for a quorum. Once
      * every voter has responded, no newer history can appear, so this server votes for the server with the newest
      * history. While even one voter is missing, that voter may have a better history, and this server continues to
-     * abstain.
+     * abstain, unless the candidate rules that out ({@link #needsAbstainers}).
      *
      * @return whether this server has voted or started its repair
      */
     private boolean helpIfAllResponded() {
         boolean hasVoted = hasEnded() || members.isVoter(election.vote().leader());
-        if (!election.eligibility().mayHelp() || unableToLead || hasVoted || !hasEveryVoterResponded()) {
+        if (!election.eligibility().mayHelp() || unableToLead || hasVoted) {
             return false;
         }
         // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
@@ -372,6 +378,10 @@ public final class Looking extends ActiveRole {
         }
         ElectionNotification ofCandidate = best == null ? null : ofRound.get(best.leader());
         boolean isNeeded = ofCandidate != null && Election.needsAbstainers(ofCandidate);
+        boolean isInvited = isNeeded && !election.eligibility().isDamaged();
+        if (!isInvited && !hasEveryVoterResponded()) {
+            return false;
+        }
         if (best == null || (!isNeeded && members.quorum().holds(ofRound::containsKey))) {
             return false;
         }
@@ -388,7 +398,21 @@ public final class Looking extends ActiveRole {
 
     @Override
     public boolean needsAbstainers() {
-        if (!voting || members.newest() == members.active() || election.vote().leader() != members.self()) {
+        return voting
+                && election.vote().leader() == members.self()
+                && (needsNewVoters() || needsAbstainersToReconfigure());
+    }
+
+    private boolean needsNewVoters() {
+        LongPredicate hasData = id -> id == members.self()
+                || (isLooking(id) && Objects.requireNonNull(ofRound.get(id)).zxid() > 0);
+        return !members.activeQuorum().holds(hasData)
+                && members.newest() == members.active()
+                && MembershipRules.newVotersMayHelp(members.known(), hasData);
+    }
+
+    private boolean needsAbstainersToReconfigure() {
+        if (members.newest() == members.active()) {
             return false;
         }
         LongPredicate votes = id -> id == members.self() || isLooking(id);
@@ -548,12 +572,13 @@ public final class Looking extends ActiveRole {
     /**
      * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's
      * {@link HistoryOrigin}: if a server with committed data followed a candidate based only on other servers' votes,
-     * it could mix two unrelated histories or lose its own history.
+     * it could mix two unrelated histories or lose its own history. That vote also names the quorums that an edit needs.
      */
     private boolean awaitsOriginOf(long candidate) {
         return candidate != members.self()
                 && (storage.floor().origin() != HistoryOrigin.UNKNOWN
-                        || election.emptyHistory().mayDiscard())
+                        || election.emptyHistory().mayDiscard()
+                        || members.isProvisional())
                 && !ofRound.containsKey(candidate);
     }
 
@@ -662,8 +687,27 @@ public final class Looking extends ActiveRole {
             }
             return;
         }
+        storage.fork().leaderFound(isIndependent(vote.leader(), votes), vote.peerEpoch());
+        if (storage.fork().isConflict()) {
+            decideMillis = Long.MAX_VALUE;
+            if (!unableToLead) {
+                transitions.startElection("the history of this server conflicts with that of a quorum");
+            }
+            return;
+        }
         election.round(round);
         election.vote(vote);
         transitions.elected(vote.leader());
+    }
+
+    /** Returns whether a leader has a quorum without this voter, and may have writes that this voter could overwrite. */
+    private boolean isIndependent(long leader, Map<Long, ElectionNotification> votes) {
+        ElectionNotification ofLeader = votes.get(leader);
+        return ofLeader != null
+                && members.isVoter(members.self())
+                && election.peers().mayHaveWrites(leader, ofLeader)
+                && members.activeQuorum()
+                        .holds(id -> sameSettled(votes.get(id), ofLeader)
+                                && Objects.requireNonNull(votes.get(id)).state() != PeerState.LOOKING);
     }
 }

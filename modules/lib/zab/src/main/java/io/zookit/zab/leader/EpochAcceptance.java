@@ -73,7 +73,7 @@ final class EpochAcceptance {
         long id = learner.serverId();
         boolean counts = ack.currentEpoch() != -1 && members.isVoter(id) && !learner.isObserver();
         if (isNewer(ack)) {
-            if (!counts || members.active().isVoter(id)) {
+            if (!counts || members.active().isVoter(id) || members.mayHaveVoted(id)) {
                 return false;
             }
             ahead.add(id);
@@ -95,7 +95,7 @@ final class EpochAcceptance {
      */
     boolean isOvertakenBy(Learner learner) {
         return ahead.contains(learner.serverId())
-                && members.quorum().holds(id -> !unaware.contains(id) && (hasAccepted(id) || ahead.contains(id)));
+                && members.jointQuorum().holds(id -> !unaware.contains(id) && (hasAccepted(id) || ahead.contains(id)));
     }
 
     /** Returns whether the leader may start synchronization. */
@@ -103,7 +103,7 @@ final class EpochAcceptance {
         if (members.quorum().holds(this::hasAccepted)) {
             return true;
         }
-        boolean mayBeDecided = members.quorum().holds(id -> !unaware.contains(id));
+        boolean mayBeDecided = members.jointQuorum().holds(id -> !unaware.contains(id));
         return !mayBeDecided && members.quorum().holds(id -> hasAccepted(id) || ahead.contains(id));
     }
 

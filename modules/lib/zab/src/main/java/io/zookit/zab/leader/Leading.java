@@ -229,8 +229,8 @@ public final class Leading extends ActiveRole {
             // The reconfiguration is not in the leader's history, so it was never committed.
             members.proposed(null);
         }
-        if (members.reconfigEnabled() && members.newest().version() == 0) {
-            members.proposed(members.active().withVersion(Zxid.of(discovery.epoch(), 0)));
+        if (members.isProvisional()) {
+            members.proposeWithEpoch(members.newest().withVersion(Zxid.of(discovery.epoch(), 0)));
         }
         storage.syncMark().complete();
         storage.epochs().enter(discovery.epoch());

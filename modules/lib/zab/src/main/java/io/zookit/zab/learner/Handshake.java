@@ -199,6 +199,7 @@ final class Handshake {
         } else if (election.emptyHistory().yieldsToLeader(link.leader(), fromZxid)) {
             transitions.discardHistory(link.leader());
         } else {
+            members.synchronizesWith(election.peers().membershipOf(link.leader()), epoch);
             beginning.run();
         }
     }

@@ -40,8 +40,10 @@ final class PendingMembership {
 
     /** Records a reconfiguration in the received history. */
     void inHistory(Membership next, long committedZxid) {
-        settle(committedZxid);
-        members.proposed(next);
+        if (!members.isSuperseded(next)) {
+            settle(committedZxid);
+            members.proposed(next);
+        }
     }
 
     /**
@@ -53,7 +55,7 @@ final class PendingMembership {
         Membership named = Membership.parse(config);
         ofLeader = named;
         if (named.version() > members.newest().version()) {
-            members.proposed(named);
+            members.proposeWithEpoch(named);
         }
     }
 

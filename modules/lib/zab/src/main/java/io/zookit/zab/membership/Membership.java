@@ -90,8 +90,7 @@ public record Membership(
      * @throws MembershipFormatException if the text is not a valid membership
      */
     public static Membership parse(String text) {
-        MembershipText parsed = MembershipText.parse(text);
-        return new Membership(parsed.version(), parsed.servers(), parsed.groups(), parsed.weights());
+        return of(MembershipText.parse(text));
     }
 
     /**
@@ -108,7 +107,21 @@ public record Membership(
      * {@code version} in hexadecimal.
      */
     public String text() {
-        return new MembershipText(version, members, groups, weights).toString();
+        return toText().toString();
+    }
+
+    /** Returns the lines and the version. */
+    public MembershipText toText() {
+        return new MembershipText(version, members, groups, weights);
+    }
+
+    /**
+     * Validates parsed lines.
+     *
+     * @throws MembershipFormatException if they are not a valid membership
+     */
+    public static Membership of(MembershipText parsed) {
+        return new Membership(parsed.version(), parsed.servers(), parsed.groups(), parsed.weights());
     }
 
     /** Returns the member with this id, or {@code null}. */

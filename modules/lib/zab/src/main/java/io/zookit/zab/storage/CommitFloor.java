@@ -40,6 +40,7 @@ public final class CommitFloor {
     private final NodeClock clock;
     private final ZabEffects effects;
     private final LocalLog log;
+    private final ForkMark fork;
     private final StorageEffects disk;
     private long zxid;
     private long savedZxid;
@@ -49,10 +50,12 @@ public final class CommitFloor {
     private long discardDueMillis = Long.MAX_VALUE;
     private int outranked;
 
-    CommitFloor(NodeClock clock, ZabEffects effects, LocalLog log, StorageEffects disk, StoredState stored) {
+    CommitFloor(
+            NodeClock clock, ZabEffects effects, LocalLog log, ForkMark fork, StorageEffects disk, StoredState stored) {
         this.clock = clock;
         this.effects = effects;
         this.log = log;
+        this.fork = fork;
         this.disk = disk;
         this.zxid = stored.floor();
         this.savedZxid = stored.committedZxid();
@@ -129,8 +132,16 @@ public final class CommitFloor {
      * @param leader the leader that wants this server to adopt that history
      */
     public boolean forbids(long leader, long lastZxid) {
-        if (lastZxid >= zxid) {
+        if (lastZxid >= zxid && !fork.protectsLog()) {
             return false;
+        }
+        fork.leaderRefused();
+        if (lastZxid >= zxid) {
+            reportConflict(
+                    leader,
+                    "server " + leader
+                            + " is the leader and would discard writes that this server has accepted outside its ensemble, for example as a standalone server");
+            return true;
         }
         reportConflict(
                 leader,
@@ -157,6 +168,14 @@ public final class CommitFloor {
     public void meetsEmpty(long leader) {
         reportConflict(
                 leader, "server " + leader + " is the leader but has no data, while this server has committed data");
+    }
+
+    /** Reports the conflict that the {@link ForkMark} has recorded. */
+    public void reportFork(long serverId) {
+        reportConflict(
+                serverId,
+                "a quorum has continued without this server's history, which ends at " + Zxid.text(log.lastZxid())
+                        + ", so this server does not vote");
     }
 
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */

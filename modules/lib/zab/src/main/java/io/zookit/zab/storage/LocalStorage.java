@@ -1,5 +1,6 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.Fork;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
@@ -12,6 +13,7 @@ public final class LocalStorage {
     private final Epochs epochs;
     private final SyncMark syncMark;
     private final CommitFloor floor;
+    private final ForkMark fork;
     private final StorageStallDetector stalls;
     private long committedZxid;
     private boolean wantsSnapshot;
@@ -23,7 +25,8 @@ public final class LocalStorage {
         this.log = new LocalLog(settings.limits(), stored.history(), stored.origin(), stored.firstWriteZxid(), disk);
         this.epochs = new Epochs(stored, disk);
         this.syncMark = new SyncMark(stored, disk);
-        this.floor = new CommitFloor(clock, effects, log, disk, stored);
+        this.fork = new ForkMark(log, disk);
+        this.floor = new CommitFloor(clock, effects, log, fork, disk, stored);
         this.stalls = new StorageStallDetector(clock, log, epochs);
     }
 
@@ -37,6 +40,10 @@ public final class LocalStorage {
 
     public SyncMark syncMark() {
         return syncMark;
+    }
+
+    public ForkMark fork() {
+        return fork;
     }
 
     public CommitFloor floor() {
@@ -93,6 +100,7 @@ public final class LocalStorage {
     public void discard() {
         floor.reset();
         disk.saveCommitted(0, HistoryOrigin.UNKNOWN);
+        fork.clear();
         clear(disk::discardHistory);
     }
 
@@ -113,6 +121,7 @@ public final class LocalStorage {
         clear(disk::setDataAside);
         epochs.dataSetAside();
         syncMark.dataSetAside();
+        fork.recovered(Fork.NONE);
     }
 
     private void clear(Runnable removal) {

@@ -1,5 +1,7 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.Fork;
+
 /**
  * The storage operations that a node requests from its driver, under the rules of {@code ZabEffects}. Together with
  * {@code ZabEffects.installSnapshot} and {@code ZabEffects.membershipChanged} they form one queue, and their completion
@@ -20,6 +22,9 @@ public interface StorageEffects {
      * {@link StoredState#unsynced} at the next startup. {@code ZabNode.unsyncedSaved} follows.
      */
     void saveUnsynced(Unsynced unsynced);
+
+    /** Durably saves the fork marker of the history that ends with a zxid. No event follows. */
+    default void saveFork(Fork fork, long lastZxid) {}
 
     /**
      * Durably saves the commit floor (the highest zxid known to be committed) and the {@link HistoryOrigin}, which

@@ -1,15 +1,22 @@
 package io.zookit.zab.tracker;
 
+import io.zookit.model.Zxid;
+import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipDifferences;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipText;
 import io.zookit.wire.Quorum;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.VotedMembership;
+import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.LocalStorage;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the active membership, a pending reconfiguration, and the quorums that they require. */
+/** Tracks the active membership, a pending reconfiguration or edit, and the quorums that they require. */
 public final class MembershipTracker {
     private final ZabSettings settings;
     private final ZabEffects effects;
@@ -17,10 +24,16 @@ public final class MembershipTracker {
     private final Runnable listener;
     private Membership active;
     private @Nullable Membership proposed;
+    private KnownMemberships known = KnownMemberships.NONE;
+    /** The text of the last save, or an empty string before the first one. */
+    private String saved = "";
+    /** The version below which the current leader's server lines supersede the memberships in its history. */
+    private long supersededBelow;
 
     // Cached, because acknowledgements are checked against them.
     private Quorum activeQuorum;
     private Quorum newestQuorum;
+    private Quorum requiredQuorum;
 
     /** @param listener see {@link #statusChanged} */
     public MembershipTracker(
@@ -32,6 +45,7 @@ public final class MembershipTracker {
         this.active = active;
         this.activeQuorum = active.quorum();
         this.newestQuorum = activeQuorum;
+        this.requiredQuorum = activeQuorum;
     }
 
     /** Returns this server's id. */
@@ -72,6 +86,137 @@ public final class MembershipTracker {
         proposed = next;
         statusChanged();
         newestQuorum = newest() == active ? activeQuorum : newest().quorum();
+        updateRequiredQuorum();
+    }
+
+    private void updateRequiredQuorum() {
+        requiredQuorum = reconfigEnabled()
+                ? MembershipRules.requiredQuorum(jointQuorum(), active.toText(), known)
+                : jointQuorum();
+    }
+
+    public KnownMemberships known() {
+        return known;
+    }
+
+    /** Sets the memberships that were stored at startup. */
+    public void recovered(KnownMemberships stored) {
+        known = reconfigEnabled() && active.version() != 0 ? withCommitted(stored, active.toText()) : stored;
+        updateRequiredQuorum();
+    }
+
+    private KnownMemberships withCommitted(KnownMemberships before, MembershipText next) {
+        return before.withCommitted(next, storage.epochs().current());
+    }
+
+    private void save(KnownMemberships next) {
+        known = next;
+        updateRequiredQuorum();
+        String text = next.storedText();
+        if (!text.equals(saved)) {
+            saved = text;
+            effects.saveMemberships(next, active);
+        }
+    }
+
+    /** Returns whether a server votes in a membership that an edit may have activated, or is about to replace. */
+    public boolean mayHaveVoted(long serverId) {
+        return known.all().stream()
+                .anyMatch(each -> each.voters().contains(serverId)
+                        && (Zxid.counter(each.version()) == 0 || each.version() != newest().version()));
+    }
+
+    /** See {@link MembershipRules#isProvisional}. */
+    public boolean isProvisional() {
+        return reconfigEnabled() && MembershipRules.isProvisional(newest().toText(), known);
+    }
+
+    /**
+     * Proposes the membership of NEWLEADER. One that is in no log is saved before the epoch, because the leader may activate it
+     * as soon as this server has acknowledged that epoch.
+     */
+    public void proposeWithEpoch(Membership next) {
+        if (Zxid.counter(next.version()) == 0) {
+            KnownMemberships before = newest() == active ? known : known.withUndecided(newest().toText());
+            save(before.withUndecided(next.toText()));
+        }
+        proposed(next);
+    }
+
+    /**
+     * Saves the quorums that a provisional leader needs, before any of its history. That history can win the next election,
+     * and does not show the edits that this server has missed.
+     *
+     * @param vote the membership in the leader's last vote, or {@code null} if it is unknown
+     */
+    public void synchronizesWith(@Nullable VotedMembership vote, long epoch) {
+        long version = Zxid.of(epoch, 0);
+        supersededBelow = vote != null && vote.active().version() == 0 ? version : 0;
+        if (vote == null || !vote.isProvisional() || !reconfigEnabled()) {
+            return;
+        }
+        KnownMemberships next = known;
+        MembershipText committed = vote.known().committed();
+        if (committed != null) {
+            next = withCommitted(next, committed);
+            if (!committed.hasQuorumOf(next.all().get(0))) {
+                next = next.withUndecided(committed.withVersion(version));
+            }
+        }
+        for (MembershipText each : vote.known().undecided()) {
+            next = next.withUndecided(each);
+        }
+        save(next.withUndecided(vote.active().toText().withVersion(version)));
+    }
+
+    /** Returns whether a membership in the leader's log or snapshot predates its server lines, and may name former hosts. */
+    public boolean isSuperseded(Membership inHistory) {
+        return inHistory.version() < supersededBelow;
+    }
+
+    /** Saves the membership under which this server starts to serve. Its leader has decided all earlier edits. */
+    public void served() {
+        save(KnownMemberships.of(active.toText().withVersion(reconfigEnabled() ? active.version() : 0)));
+    }
+
+    /**
+     * Adopts the membership in a vote if it is newer, since this server may have missed a change. Votes carry only active
+     * memberships, so this includes one that is still undecided here.
+     *
+     * @return whether the active membership has changed
+     */
+    public boolean adoptFromVote(long serverId, Membership theirs) {
+        if (theirs.version() <= active.version()) {
+            return false;
+        }
+        MembershipText committed = known.committed();
+        Membership next = theirs;
+        if (committed != null
+                && theirs.version() < committed.version()
+                && !MembershipDifferences.between(active.toText(), theirs.toText())
+                        .isEmpty()) {
+            // The sender has missed a change, which it must not undo. It accepts only a membership with a version.
+            if (!isVoter(serverId)) {
+                return false;
+            }
+            next = committed.servers().containsKey(serverId) ? Membership.of(committed) : theirs;
+        }
+        adopt(next);
+        resumeLoggedReconfiguration();
+        return true;
+    }
+
+    /** Makes a reconfiguration pending again, after the lines that would have superseded it were dropped. */
+    private void resumeLoggedReconfiguration() {
+        History history = storage.log().history();
+        for (MembershipText each : known.undecided()) {
+            long zxid = each.version();
+            if (zxid > Math.max(newest().version(), history.afterZxid())
+                    && Zxid.counter(zxid) != 0
+                    && history.floor(zxid) == zxid) {
+                proposed(Membership.of(each));
+            }
+        }
     }
 
     /** Drops the pending reconfiguration if truncating the log to this zxid removed it. */
@@ -94,6 +239,10 @@ public final class MembershipTracker {
         proposed(newest() == active ? null : proposed);
         storage.commit(zxid);
         if (changed) {
+            save(
+                    reconfigEnabled()
+                            ? withCommitted(known, next.toText())
+                            : KnownMemberships.of(next.toText().withVersion(0)));
             effects.membershipChanged(next);
         }
     }
@@ -103,10 +252,13 @@ public final class MembershipTracker {
         listener.run();
     }
 
-    /**
-     * Returns the required quorum: of the active membership and, during a reconfiguration, also of the proposed one.
-     */
+    /** Returns the required quorum: the {@link #jointQuorum}, and those of the memberships that edited lines replace. */
     public Quorum quorum() {
+        return requiredQuorum;
+    }
+
+    /** Returns the quorum of the active membership and, during a reconfiguration, also of the proposed one. */
+    public Quorum jointQuorum() {
         return newestQuorum == activeQuorum ? activeQuorum : new Quorum.Both(activeQuorum, newestQuorum);
     }
 

@@ -2,6 +2,8 @@ package io.zookit.zab.tracker;
 
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
@@ -31,6 +33,9 @@ public final class PeerHistories {
     /** The current epoch of the history for which each voter last voted. */
     private final Map<Long, Long> votedEpochs = new TreeMap<>();
 
+    /** The last notification of each voter. */
+    private final Map<Long, ElectionNotification> lastVotes = new TreeMap<>();
+
     public PeerHistories(LocalStorage storage, MembershipTracker members) {
         this.storage = storage;
         this.members = members;
@@ -41,6 +46,11 @@ public final class PeerHistories {
         if (vote.state() == PeerState.LOOKING && members.isVoter(serverId)) {
             // A damaged server reports its accepted epoch, without a zxid.
             votedEpochs.put(serverId, vote.zxid() > 0 ? vote.peerEpoch() : 0);
+        }
+        if (members.isVoter(serverId)) {
+            lastVotes.put(serverId, vote);
+        } else {
+            lastVotes.remove(serverId);
         }
         byte[] config = vote.config();
         Report earlier = reports.remove(serverId);
@@ -54,6 +64,18 @@ public final class PeerHistories {
         } else if (earlier != null) {
             reports.put(serverId, new Report(earlier.origin(), null, 0));
         }
+    }
+
+    /** Returns the memberships in a voter's last notification, or {@code null}. */
+    public @Nullable VotedMembership membershipOf(long serverId) {
+        ElectionNotification vote = lastVotes.get(serverId);
+        return vote == null ? null : VotedMembership.in(vote.config());
+    }
+
+    /** Returns whether the sender of a notification may have client writes. Apache ZooKeeper reports only a zxid. */
+    public boolean mayHaveWrites(long serverId, ElectionNotification vote) {
+        boolean isDamaged = vote.leader() == Membership.NO_SERVER && vote.zxid() == 0;
+        return hasCommitted(serverId) ? !hasNoWrites(serverId) : vote.zxid() > 0 || isDamaged;
     }
 
     /** Returns whether a voter has reported that its history contains a committed transaction. */

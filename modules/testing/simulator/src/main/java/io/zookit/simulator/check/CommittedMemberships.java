@@ -1,5 +1,6 @@
 package io.zookit.simulator.check;
 
+import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
@@ -8,7 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The memberships defined by the reconfigurations in the committed history. */
+/** The memberships defined by the reconfigurations in the committed history, and by edited lines. */
 public final class CommittedMemberships {
     private final TreeMap<Long, Membership> from = new TreeMap<>();
 
@@ -29,6 +30,13 @@ public final class CommittedMemberships {
     /** Returns the membership that a transaction sets, or {@code null} if it is not a reconfiguration. */
     static @Nullable Membership in(StoredTxn txn) {
         return Reconfiguration.is(txn.record()) ? Reconfiguration.in(txn.zxid(), ByteBuffer.wrap(txn.record())) : null;
+    }
+
+    /** Records a membership that a server has activated. That of edited lines is in no transaction. */
+    public void activated(Membership next) {
+        if (Zxid.counter(next.version()) == 0) {
+            from.put(next.version(), next);
+        }
     }
 
     /** Records a committed transaction. */

@@ -27,7 +27,9 @@ final class RemovedLeaderChecker implements Checker {
 
     @Override
     public void leadsOn(ServerView server) {
-        long zxid = applied.getOrDefault(server.id(), 0L);
+        long zxid = Math.max(
+                applied.getOrDefault(server.id(), 0L),
+                Zxid.of(server.storage().epochs().current(), 0));
         if (!members.at(zxid).isVoter(server.id())) {
             throw server.breaks(
                     "I23",

@@ -1,12 +1,12 @@
 package io.zookit.simulator.storage;
 
+import io.zookit.ensemble.MemberSettings;
 import io.zookit.ensemble.StoredHistory;
 import io.zookit.ensemble.StoredMembership;
 import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
-import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.Unsynced;
 import java.io.ByteArrayOutputStream;
@@ -54,8 +54,8 @@ public final class StoredDataView {
      *
      * @param configured the membership in the configuration
      */
-    public void readAll(Membership configured) {
-        members(configured);
+    public void readAll(MemberSettings settings) {
+        members(settings);
         history.read(EmptyVote.ALWAYS);
         txns();
         state();
@@ -123,9 +123,8 @@ public final class StoredDataView {
      *
      * @param configured the membership in the configuration
      */
-    public StoredMembership.Recovered members(Membership configured) {
-        StoredMembership stored = new StoredMembership(storage);
-        return stored.recover(stored.newest(configured), snapshotZxid);
+    public StoredMembership.Startup members(MemberSettings settings) {
+        return new StoredMembership(storage, settings).start();
     }
 
     /** The zxid of the newest snapshot, 0 when there is none. */

@@ -44,6 +44,7 @@ final class Conversion {
             StoredValues.MEMBERSHIP_COPY,
             StoredValues.SESSION_SECRET,
             StoredValues.UNSYNCED,
+            StoredValues.FORKED,
             StoredValues.COMMITTED,
             StoredValues.VOTER_LIMITS,
             StoredValues.POSITION);

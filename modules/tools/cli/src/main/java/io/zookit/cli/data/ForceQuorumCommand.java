@@ -97,7 +97,7 @@ public final class ForceQuorumCommand extends RebuildCommand {
                 StoredValues.COMMITTED,
                 StoredValues.committed(Zxid.of(epoch, 1), origin),
                 StoredValues.MEMBERSHIP,
-                line + "\nversion=" + Long.toHexString(Zxid.of(epoch, 0)));
+                config.linesComment() + line + "\nversion=" + Long.toHexString(Zxid.of(epoch, 1)));
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);
         config.apply(copy, out());
         return config.needsInstallation() ? ExitCodes.FINDINGS : exitCode;

@@ -3,6 +3,8 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipText;
 import io.zookit.wire.PropertiesText;
 import io.zookit.wire.ServerLine;
 import java.io.IOException;
@@ -23,11 +25,13 @@ final class ForcedConfiguration {
     private final Path file;
     private final Path dataDirectory;
     private final String text;
+    private final MembershipText lines;
     private final boolean writable;
     private final boolean overridden;
 
     ForcedConfiguration(Path file, Config config, ServerLine self) throws IOException {
         this.file = file;
+        this.lines = MembersCommand.lines(config);
         this.dataDirectory = config.dataDir();
         this.text = withOnlyMember(file, self.withVote(true));
         this.writable =
@@ -50,6 +54,11 @@ final class ForcedConfiguration {
     /** Returns whether the server can serve only after the operator has replaced the file. */
     boolean needsInstallation() {
         return !writable && !overridden;
+    }
+
+    /** Returns the comment with which the stored membership overrides the lines of a read-only file, and no others. */
+    String linesComment() {
+        return writable ? MembershipRules.NO_LINES : MembershipRules.linesComment(lines);
     }
 
     /** Prints the consequence of a read-only file. */

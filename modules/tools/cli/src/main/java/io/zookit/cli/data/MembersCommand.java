@@ -10,6 +10,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.storage.StoredExtent;
+import io.zookit.wire.MembershipText;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -56,6 +57,11 @@ public final class MembersCommand extends DataCommand {
                 .filter(entry -> entry.key().matches("(server|group|weight)\\.[0-9]+"))
                 .map(entry -> entry.key() + "=" + entry.value() + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** Returns the parsed lines of a configuration, without a version. */
+    static MembershipText lines(Config config) {
+        return MembershipText.parse(configured(config).replace(" ", ""));
     }
 
     private static Optional<List<String>> normalized(String members) {

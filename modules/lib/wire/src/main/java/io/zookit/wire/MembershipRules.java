@@ -1,0 +1,140 @@
+package io.zookit.wire;
+
+import io.zookit.model.Zxid;
+import java.nio.charset.StandardCharsets;
+import java.util.function.LongPredicate;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the configured server lines apply. An edit is treated like a reconfiguration: it needs a quorum of the old
+ * voters and one of the new voters. At startup, the first matching row applies ({@link #source}):
+ *
+ * <pre>
+ *     situation                                                membership
+ * 1   reconfigEnabled=false                                    the lines
+ * 2   a dynamic file with a version                            the newer of the file and the stored membership
+ * 3   the stored membership comes from a reconfiguration,      the stored membership
+ *     and the lines equal it or are unchanged since then
+ * 4   otherwise                                                the lines, with version 0
+ * </pre>
+ *
+ * <p>Two rules complete the table: {@linkplain #requiredQuorum both quorums}, and {@linkplain #newVotersMayHelp new voters help}.
+ */
+public final class MembershipRules {
+    /** The {@link #linesComment} that matches no lines. */
+    public static final String NO_LINES = "#lines=none\n";
+
+    private static final String LINES = "#lines=";
+
+    /** The membership with which a server starts. */
+    public enum Source {
+        /** The configuration, with the version that it has. */
+        CONFIGURATION,
+        /** The stored membership. */
+        STORED,
+        /** The configured lines with version 0, so that any membership with a version replaces them. */
+        PROVISIONAL_LINES
+    }
+
+    private MembershipRules() {}
+
+    /**
+     * Applies the table.
+     *
+     * @param stored the stored membership, or a later reconfiguration in the log
+     * @param linesComment the result of {@link #linesCommentIn} for the stored value
+     */
+    public static Source source(
+            long serverId,
+            boolean reconfigEnabled,
+            MembershipText configured,
+            @Nullable MembershipText stored,
+            String linesComment) {
+        if (!reconfigEnabled) {
+            return Source.CONFIGURATION;
+        }
+        if (configured.version() != 0) {
+            if (stored == null || stored.version() <= configured.version()) {
+                return Source.CONFIGURATION;
+            }
+            // A file without any stored address belongs to a copy, which must not connect to the original.
+            return keepsAnyAddress(configured, stored) ? Source.STORED : Source.PROVISIONAL_LINES;
+        }
+        if (stored != null
+                && Zxid.counter(stored.version()) != 0
+                && (configured.lines().equals(stored.lines())
+                        || areUnchanged(serverId, configured, stored, linesComment))) {
+            return Source.STORED;
+        }
+        return Source.PROVISIONAL_LINES;
+    }
+
+    private static boolean areUnchanged(
+            long serverId, MembershipText lines, MembershipText stored, String linesComment) {
+        if (!linesComment.isEmpty()) {
+            return linesComment.equals(linesComment(lines));
+        }
+        // Releases up to 1.1.0 stored no hash, and an upgrade must not undo their reconfigurations.
+        ServerLine own = lines.servers().get(serverId);
+        return own == null || isWildcard(own) || !stored.servers().containsKey(serverId)
+                ? keepsAnyAddress(lines, stored)
+                : keepsAddress(own, stored);
+    }
+
+    private static boolean keepsAnyAddress(MembershipText lines, MembershipText stored) {
+        return lines.servers().values().stream().anyMatch(line -> !isWildcard(line) && keepsAddress(line, stored));
+    }
+
+    private static boolean keepsAddress(ServerLine line, MembershipText stored) {
+        ServerLine same = stored.servers().get(line.id());
+        return same != null && same.addresses().stream().anyMatch(line.addresses()::contains);
+    }
+
+    private static boolean isWildcard(ServerLine line) {
+        return line.addresses().get(0).quorum().isWildcard();
+    }
+
+    /** Returns the first line of the stored value: a hash of the lines that the stored membership has superseded. */
+    public static String linesComment(MembershipText lines) {
+        CRC32 hash = new CRC32();
+        hash.update(String.join("\n", lines.lines()).getBytes(StandardCharsets.UTF_8));
+        return LINES + Long.toHexString(hash.getValue()) + "\n";
+    }
+
+    /** Returns the {@link #linesComment} in a stored value, or an empty string. */
+    public static String linesCommentIn(String stored) {
+        return stored.startsWith(LINES) ? stored.substring(0, stored.indexOf('\n') + 1) : "";
+    }
+
+    /** Returns whether a membership has yet to replace the known ones. Its leader then assigns its epoch as the version. */
+    public static boolean isProvisional(MembershipText members, KnownMemberships known) {
+        return members.version() == 0
+                || !known.all().stream().allMatch(each -> KnownMemberships.replaces(members, each));
+    }
+
+    /**
+     * Both quorums: election, discovery and synchronization also need a quorum of each known membership that the active one
+     * has not replaced. Those voters count by id, at their active addresses.
+     *
+     * @param usual the quorum of the active membership and of a pending reconfiguration
+     */
+    public static Quorum requiredQuorum(Quorum usual, MembershipText active, KnownMemberships known) {
+        Quorum required = usual;
+        for (MembershipText each : known.all()) {
+            if (!each.hasQuorumOf(active)) {
+                required = new Quorum.Both(each.quorum(), required);
+            }
+        }
+        return required;
+    }
+
+    /**
+     * New voters help: empty voters may elect a candidate without waiting for every voter, if the responding voters with data
+     * are a quorum of each known membership. One of them then has every committed transaction.
+     */
+    public static boolean newVotersMayHelp(KnownMemberships known, LongPredicate respondsWithData) {
+        return known.committed() != null
+                && known.all().stream().allMatch(each -> each.quorum().holds(respondsWithData));
+    }
+}

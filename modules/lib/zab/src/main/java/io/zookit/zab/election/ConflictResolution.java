@@ -1,0 +1,56 @@
+package io.zookit.zab.election;
+
+import io.zookit.wire.ElectionNotification;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.tracker.PeerHistories;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Ends a recorded conflict once the operator has removed the other history. Lives for one election. */
+final class ConflictResolution {
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final PeerHistories peers;
+
+    /** The voters that have no client writes, or wait with a copy of this server's history. */
+    private final Set<Long> nothingToLose = new TreeSet<>();
+
+    private final Set<Long> abstaining = new TreeSet<>();
+
+    ConflictResolution(LocalStorage storage, MembershipTracker members, PeerHistories peers) {
+        this.storage = storage;
+        this.members = members;
+        this.peers = peers;
+    }
+
+    void voteReceived(long serverId, ElectionNotification vote) {
+        nothingToLose.remove(serverId);
+        abstaining.remove(serverId);
+        boolean abstains = vote.leader() == Membership.NO_SERVER;
+        if (!peers.mayHaveWrites(serverId, vote)
+                || (abstains && vote.zxid() == storage.log().lastZxid())) {
+            nothingToLose.add(serverId);
+        } else if (abstains) {
+            abstaining.add(serverId);
+        }
+        check();
+    }
+
+    /** Resolves or reports a conflict. Abstention alone proves nothing, because a voter with a stalled disk abstains too. */
+    void check() {
+        if (!storage.fork().isConflict()) {
+            return;
+        }
+        Set<Long> others = members.voters();
+        others.remove(members.self());
+        others.removeAll(nothingToLose);
+        if (others.isEmpty()
+                || (abstaining.containsAll(others) && members.activeQuorum().contains(nothingToLose))) {
+            storage.fork().resolveConflict();
+        } else {
+            storage.floor().reportFork(others.iterator().next());
+        }
+    }
+}
