@@ -99,7 +99,9 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
             SSLSession session =
                     context.pipeline().get(SslHandler.class).engine().getSession();
             with.identified(certificates(session));
-        } else if (encryption != null && failure instanceof SSLException) {
+        } else if (encryption != null
+                && failure instanceof SSLException
+                && context.channel().isOpen()) {
             encryption.failures().report(with.peer().remoteAddress(), HandshakeFailure.reason(failure));
         }
     }

@@ -4,31 +4,20 @@ import io.netty.handler.ssl.SslHandler;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.tls.ServerTls;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * State shared by all TLS connections: the key material and a thread pool for handshake tasks. These tasks take a
- * millisecond or more, so they run outside the event loops, which can then keep serving existing clients while
- * thousands of other clients reconnect. Idle threads exit. Thread-safe.
- */
-final class Encryption implements Executor {
+/** State shared by all accepted TLS connections: the key material and the {@link HandshakePool}. Thread-safe. */
+final class Encryption {
     private static final Logger LOG = LoggerFactory.getLogger(Encryption.class);
 
     /** Pool size if handshakes can block on a CA's revocation servers or on DNS. */
     private static final int WAITING_THREADS = 16;
-
-    private static final int IDLE_SECONDS = 10;
 
     private final ServerTls tls;
     private final int firstByteMillis;
@@ -37,8 +26,7 @@ final class Encryption implements Executor {
     private final AtomicInteger handshakes = new AtomicInteger();
     private final LongAdder failed = new LongAdder();
     private final LongAdder rejected = new LongAdder();
-    private final Queue<Thread> started = new ConcurrentLinkedQueue<>();
-    private final ThreadPoolExecutor threads;
+    private final HandshakePool pool;
 
     /**
      * Creates the shared state.
@@ -51,19 +39,8 @@ final class Encryption implements Executor {
         this.handshakesMax = handshakesMax == 0 ? Integer.MAX_VALUE : handshakesMax;
         this.tls = tls;
         this.firstByteMillis = firstByteMillis;
-        int count = tls.mayBlockOnRemoteServers()
-                ? WAITING_THREADS
-                : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        // Each connection has at most one task at a time, so the connection limit also bounds the queue.
-        this.threads = new ThreadPoolExecutor(
-                count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    started.removeIf(each -> !each.isAlive());
-                    return factory.newThread(() -> {
-                        started.add(Thread.currentThread());
-                        work.run();
-                    });
-                });
-        threads.allowCoreThreadTimeOut(true);
+        int count = tls.mayBlockOnRemoteServers() ? WAITING_THREADS : HandshakePool.defaultThreads();
+        this.pool = new HandshakePool(count, factory, System::nanoTime);
     }
 
     int firstByteMillis() {
@@ -127,9 +104,8 @@ final class Encryption implements Executor {
         return tls.certificateDays();
     }
 
-    @Override
-    public void execute(Runnable task) {
-        threads.execute(task);
+    HandshakePool pool() {
+        return pool;
     }
 
     /**
@@ -140,7 +116,7 @@ final class Encryption implements Executor {
      */
     void checkFiles(boolean takesChanges) {
         try {
-            execute(takesChanges ? tls::refresh : tls::warnIfExpiring);
+            pool.execute(takesChanges ? tls::refresh : tls::warnIfExpiring);
         } catch (OutOfMemoryError noThread) {
             LOG.warn(
                     "Skipping this check of the TLS files for changes: cannot start a thread: {}",
@@ -152,13 +128,6 @@ final class Encryption implements Executor {
 
     /** Stops the threads and waits a bounded time for each. */
     void end(long timeoutMillis) throws InterruptedException {
-        threads.shutdownNow();
-        boolean ended = threads.awaitTermination(timeoutMillis + 1000, TimeUnit.MILLISECONDS);
-        for (Thread thread : started) {
-            thread.join(1000);
-        }
-        if (!ended) {
-            LOG.warn("A TLS handshake is still blocked {} ms after shutdown was requested", timeoutMillis);
-        }
+        pool.end(timeoutMillis);
     }
 }

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
@@ -197,6 +198,15 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     void byTls(TlsState side) {
         expectHandshake(true);
         tls = side;
+        var unused = context.channel().closeFuture().addListener(closed -> {
+            if (side.isHandshaking()) {
+                // The TLS handler would close its engine, and so wait for a task that may be blocked on a revocation
+                // check.
+                // Its removal passes on raw input, which a closing connection discards.
+                closing = true;
+                context.pipeline().remove(SslHandler.class);
+            }
+        });
     }
 
     /** Stores the client certificates after the handshake, before the first application byte is delivered. */
@@ -483,7 +493,10 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (outgoing.pendingBytes() > 0 && context.channel().isActive()) {
             // Send a reset, so that the peer does not mistake truncated output for complete output.
             context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-        } else if (tls != null && !outputEnded && context.channel().isActive()) {
+        } else if (tls != null
+                && !tls.isHandshaking()
+                && !outputEnded
+                && context.channel().isActive()) {
             tls.sendCloseNotify();
         }
         // Close from the first handler, which bypasses the close handling of the TLS handlers.

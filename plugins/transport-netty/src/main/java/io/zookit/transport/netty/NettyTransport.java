@@ -42,6 +42,7 @@ final class NettyTransport implements Transport {
     private final NettySettings settings;
     private final ThreadFactory threads;
     private final Supplier<Encryption> encryptions;
+    private final HandshakePool outboundHandshakes;
     /** The tasks of {@link #execute}. This queue keeps them in order, whichever thread submits them. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
@@ -61,10 +62,12 @@ final class NettyTransport implements Transport {
      *
      * @param encryptions loads the TLS key material on first use
      */
-    NettyTransport(NettySettings settings, ThreadFactory threads, Supplier<Encryption> encryptions) {
+    NettyTransport(
+            NettySettings settings, ThreadFactory threads, ThreadFactory tlsThreads, Supplier<Encryption> encryptions) {
         this.settings = settings;
         this.threads = threads;
         this.encryptions = encryptions;
+        this.outboundHandshakes = new HandshakePool(HandshakePool.defaultThreads(), tlsThreads, System::nanoTime);
     }
 
     /** Returns a TLS metric, or NaN if TLS is not initialized. Thread-safe. */
@@ -204,7 +207,7 @@ final class NettyTransport implements Transport {
                 .disableResolver()
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(new OutboundInitializer(round, settings, tls, opened))
+                .handler(new OutboundInitializer(round, settings, tls, outboundHandshakes, opened))
                 .connect(address)
                 .addListener(attempt -> {
                     if (!attempt.isSuccess()) {
@@ -273,6 +276,7 @@ final class NettyTransport implements Transport {
             }
             closeConnections();
             on.end(settings.closeTimeoutMillis());
+            outboundHandshakes.end(settings.closeTimeoutMillis());
             if (encryption != null) {
                 encryption.end(settings.closeTimeoutMillis());
             }

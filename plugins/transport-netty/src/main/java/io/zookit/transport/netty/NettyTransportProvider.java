@@ -30,6 +30,7 @@ public final class NettyTransportProvider implements TransportProvider {
         NettyTransport transport = new NettyTransport(
                 settings,
                 context.threads("transport"),
+                context.threads("tls-outbound"),
                 () -> new Encryption(
                         ServerTls.open(context.settings(), context.clock()),
                         settings.firstByteMillis(),

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.handler.ssl.SslHandler;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,11 @@ final class OutboundInitializer extends ChannelInitializer<Channel> {
             LoopCycleEnd round,
             NettySettings settings,
             @Nullable SSLEngine engine,
+            Executor handshakes,
             Function<Connection, ByteReceiver> opened) {
         this.round = round;
         this.settings = settings;
-        this.tls = engine == null ? null : new SslHandler(engine);
+        this.tls = engine == null ? null : new SslHandler(engine, handshakes);
         this.opened = opened;
     }
 

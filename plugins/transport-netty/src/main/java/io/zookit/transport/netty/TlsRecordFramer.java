@@ -48,6 +48,11 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     /** Number of handshake tasks that are running on other threads. */
     private int tasks;
 
+    private boolean hasBegun;
+
+    /** The first task of the handshake, until it has run. */
+    private @Nullable Runnable firstTask;
+
     private @Nullable Object inputEnd;
 
     /**
@@ -69,6 +74,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext removed) {
+        cancelHandshake();
         endSilence();
         release();
     }
@@ -210,7 +216,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         if (here == null) {
             throw new IllegalStateException("the handshake began before the channel was initialized");
         }
-        encryption.execute(() -> {
+        Runnable work = () -> {
             try {
                 // Netty's task submits its own continuation to the event loop, so that continuation runs before
                 // wasDone().
@@ -218,12 +224,27 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             } finally {
                 here.executor().execute(this::wasDone);
             }
-        });
+        };
+        if (hasBegun) {
+            encryption.pool().execute(work);
+        } else {
+            encryption.pool().begin(work);
+            hasBegun = true;
+            firstTask = work;
+        }
         tasks++;
+    }
+
+    /** Drops the handshake of a client that has given up before it started. Returns whether there was one. */
+    private boolean cancelHandshake() {
+        Runnable queued = firstTask;
+        firstTask = null;
+        return queued != null && encryption.pool().cancel(queued);
     }
 
     private void wasDone() {
         tasks--;
+        firstTask = null;
         NettyConnection to = connection.connection();
         if (tasks > 0 || context == null || context.isRemoved() || records == null || to == null) {
             return;
@@ -236,14 +257,17 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
 
     private void publishState(NettyConnection to) {
         if (side != null && records != null) {
-            side.keeps(records.leftBytes(), tasks > 0);
+            // Reading continues until more bytes arrive, so that a close is noticed.
+            side.keeps(records.leftBytes(), tasks > 0 && records.leftBytes() > 0);
             to.belowChanged();
         }
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext handlerContext, Object event) {
-        if (event instanceof ChannelInputShutdownEvent) {
+        if (event instanceof ChannelInputShutdownEvent && cancelHandshake()) {
+            var unused = handlerContext.close();
+        } else if (event instanceof ChannelInputShutdownEvent) {
             // Hold the event until the bytes received before it have been delivered.
             inputEnd = event;
             passEnd();

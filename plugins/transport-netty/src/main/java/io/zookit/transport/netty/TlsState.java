@@ -45,6 +45,10 @@ final class TlsState {
         this.waits = waits;
     }
 
+    boolean isHandshaking() {
+        return !handler.handshakeFuture().isDone();
+    }
+
     int keptBytes() {
         return keptBytes;
     }

@@ -24,11 +24,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +39,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -434,5 +437,57 @@ class SecureConnectionTest {
         Transport transport =
                 transport("ssl.keyStore.location", directory.resolve("none").toString());
         assertThrows(SettingException.class, transport::prepareSecure);
+    }
+
+    @Test
+    void aBlockedOutboundHandshakeDelaysNoOtherConnectionEvenIfItIsAborted() throws Exception {
+        Transport transport = transport("threads", "1");
+        Dialogue echo = Dialogue.echo();
+        InetSocketAddress address = transport.startSecure(ANY, -1, echo);
+        BlockingTrust trust = new BlockingTrust();
+        SSLContext blocking = SSLContext.getInstance("TLS");
+        blocking.init(null, new TrustManager[] {trust}, null);
+        SSLEngine engine = blocking.createSSLEngine();
+        engine.setUseClientMode(true);
+        CompletableFuture<Connection> outbound = new CompletableFuture<>();
+        transport.connect(
+                address,
+                engine,
+                connection -> {
+                    outbound.complete(connection);
+                    return echo.opened(connection);
+                },
+                outbound::completeExceptionally);
+
+        try {
+            trust.entered.acquire();
+            outbound.get().abort();
+            SSLSocket client = connect(address);
+            sendText(client, "hello");
+            assertEquals("hello", readText(client, 5));
+        } finally {
+            trust.released.release();
+        }
+    }
+
+    private static final class BlockingTrust implements X509TrustManager {
+        final Semaphore entered = new Semaphore(0);
+        final Semaphore released = new Semaphore(0);
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) {
+            entered.release();
+            released.acquireUninterruptibly();
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) {
+            throw new AssertionError("only clients use this trust manager");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
     }
 }
