@@ -37,6 +37,7 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
     private volatile @Nullable Thread thread;
     private volatile Runnable caughtUp = () -> {};
     private volatile BooleanSupplier inputAwaited = () -> false;
+    private volatile BooleanSupplier threadWaits = () -> false;
     private final AtomicBoolean advanced = new AtomicBoolean();
     private List<Runnable> gathered = new ArrayList<>();
 
@@ -64,15 +65,20 @@ final class CallbackThread implements ClientSession.Callbacks, AutoCloseable {
         inputAwaited = condition;
     }
 
+    /** Sets the condition under which a thread is blocked until input arrives. An open subscription blocks none. */
+    void suspectDeadlockWhile(BooleanSupplier condition) {
+        threadWaits = condition;
+    }
+
     /** Returns whether the I/O thread must stop reading. */
     boolean isBehind() {
         long bytes = behind.get();
         return bytes > READ_AHEAD_BYTES_MAX || (bytes > BACKLOG_BYTES_MAX && !inputAwaited.getAsBoolean());
     }
 
-    /** Returns whether input is awaited, and no callback has returned since the last call of this method. */
+    /** Returns whether a thread waits for input, and no callback has returned since the last call of this method. */
     boolean mayBeDeadlocked() {
-        return !advanced.getAndSet(false) && inputAwaited.getAsBoolean();
+        return !advanced.getAndSet(false) && threadWaits.getAsBoolean();
     }
 
     @Override

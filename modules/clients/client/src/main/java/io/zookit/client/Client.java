@@ -16,12 +16,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +64,7 @@ public final class Client implements AutoCloseable {
     private final StateListeners stateListeners;
     private final Client blockingView;
     private final Client directView;
+    private final Map<Class<?>, Object> attachments;
 
     /** Creates a client for a session that a {@link SocketDriver} or a {@link SteppedClient} drives. */
     Client(
@@ -73,6 +77,7 @@ public final class Client implements AutoCloseable {
         this.session = session;
         this.stateListeners = stateListeners;
         this.environment = environment;
+        attachments = new ConcurrentHashMap<>();
         sender = new RequestSender(servers, session, environment, driver, Delivery.QUEUED);
         keeper = new KeeperCalls(sender, session.features());
         streamCalls = new StreamCalls(servers, sender);
@@ -90,6 +95,7 @@ public final class Client implements AutoCloseable {
      */
     private Client(Client base, Delivery delivery, @Nullable Client blockingView) {
         servers = base.servers;
+        attachments = base.attachments;
         session = base.session;
         environment = base.environment;
         streamCalls = base.streamCalls;
@@ -132,7 +138,10 @@ public final class Client implements AutoCloseable {
         try {
             SessionExecutor driver = new ThreadedExecutor(
                     new SocketDriver(session, addresses, security, callbacks, random, RESPONSE_BYTES_MAX), callbacks);
-            Client client = new Client(servers, session, listeners, new SystemEnvironment(), driver);
+            SystemEnvironment environment = new SystemEnvironment();
+            Client client = new Client(servers, session, listeners, environment, driver);
+            callbacks.suspectDeadlockWhile(
+                    () -> client.blockingView.sender.hasPendingRequests() || environment.hasWaitingThreads());
             callbacks.readAheadWhile(client::isInputAwaited);
             tokenFile.ifPresent(file -> useTokens(file, session, driver, listeners));
             // Added last, so that change streams see a new state before the application does.
@@ -195,10 +204,19 @@ public final class Client implements AutoCloseable {
      * block</em>, close the client or call application code. Change streams still use the callback thread.
      *
      * <p>Remove a watcher or listener through the view that added it. While this view has a pending request or a state
-     * listener, the client reads ahead of a slow callback thread.
+     * listener, the client reads ahead of a slow callback thread. Block only through {@link ClientEnvironment#await}, so that a
+     * deadlock with a callback ends in a timeout.
      */
     public Client direct() {
         return directView;
+    }
+
+    /**
+     * Returns this session's only object of a class, which the first call creates. It lets the instances of a recipe share state, because a server
+     * cannot tell apart the ephemeral znodes of one session. The factory must not call this method.
+     */
+    public <T> T attachment(Class<T> type, Supplier<T> factory) {
+        return type.cast(attachments.computeIfAbsent(type, absent -> factory.get()));
     }
 
     private boolean isInputAwaited() {

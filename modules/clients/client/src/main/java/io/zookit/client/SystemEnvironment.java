@@ -5,9 +5,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The environment of a client that uses real sockets, threads and time. */
 final class SystemEnvironment implements ClientEnvironment {
+    private final AtomicInteger waitingThreads = new AtomicInteger();
+
+    /** Returns whether a thread is blocked in {@link #await}. */
+    boolean hasWaitingThreads() {
+        return waitingThreads.get() > 0;
+    }
+
     @Override
     public long nanoTime() {
         return System.nanoTime();
@@ -26,6 +34,7 @@ final class SystemEnvironment implements ClientEnvironment {
 
     @Override
     public boolean await(CompletableFuture<?> future, long timeoutNanos) throws InterruptedException {
+        waitingThreads.incrementAndGet();
         try {
             future.get(timeoutNanos, TimeUnit.NANOSECONDS);
             return true;
@@ -34,6 +43,8 @@ final class SystemEnvironment implements ClientEnvironment {
             return true;
         } catch (TimeoutException late) {
             return false;
+        } finally {
+            waitingThreads.decrementAndGet();
         }
     }
 }

@@ -3,32 +3,36 @@ package io.zookit.recipes;
 import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
-import io.zookit.client.Data;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One consumer's claim on a queue item: the ephemeral child {@code claim} of the item. Every consumer uses that name, so
- * a unique id shows whose claim it is. One thread creates a claim; afterwards it is thread-safe.
+ * One consumer's claim on a queue item: the ephemeral child {@code claim} of the item. One thread creates a claim; afterwards it is thread-safe.
  *
- * <p>The id is normally in the name of a second znode, the <em>marker</em>, which is created and deleted in the same
- * transactions as the claim. It uses none of a byte quota. Producers that fill a count quota leave only one znode free,
- * however. The id is then the claim's data, and is read before each delete.
+ * <p>Every consumer uses that name. A second znode with a unique name, the <em>marker</em>, shows whose claim it is, and is created and deleted
+ * in the same transactions. Producers that fill a count quota leave only one znode free, however. A claim without a marker is identified by its
+ * session, in which only one consumer at a time may attempt it. Neither form uses any of a byte quota.
  */
 final class Claim {
+    /** The claims of one session that have no marker, by path, from before their creation until after their deletion. */
+    private static final class Unmarked {
+        final Map<String, Claim> claims = new ConcurrentHashMap<>();
+    }
+
     private final Client client;
     private final String item;
     private final String path;
     private final String marker;
-    private final byte[] id;
+    private final Map<String, Claim> unmarked;
     private volatile boolean hasMarker = true;
     /** Guarded by this. */
     private boolean released;
@@ -39,7 +43,7 @@ final class Claim {
         this.item = item;
         this.path = pathOf(item);
         this.marker = path + "-" + unique;
-        this.id = unique.getBytes(StandardCharsets.US_ASCII);
+        this.unmarked = client.attachment(Unmarked.class, Unmarked::new).claims;
     }
 
     static String pathOf(String item) {
@@ -49,20 +53,22 @@ final class Claim {
     /** Creates the claim and returns its fencing token, or empty if another consumer was first. */
     Optional<Long> create(List<Acl> acl, Requests requests) {
         try {
-            return createAll(List.of(ephemeral(marker, null, acl), ephemeral(path, null, acl)), requests)
+            return createAll(List.of(ephemeral(marker, acl), ephemeral(path, acl)), requests)
                     ? Optional.of(
                             requests.retry(() -> client.stat(marker, null)).czxid())
                     : Optional.empty();
         } catch (ClientException failure) {
-            if (failure.code() != ErrorCode.QUOTA_EXCEEDED) {
+            if (failure.code() != ErrorCode.QUOTA_EXCEEDED || unmarked.putIfAbsent(path, this) != null) {
                 throw failure;
             }
         }
         hasMarker = false;
-        createAll(List.of(ephemeral(path, id, acl)), requests);
-        return requests.ifExists(() -> client.get(path, null))
-                .filter(this::hasId)
-                .map(own -> own.stat().czxid());
+        createAll(List.of(ephemeral(path, acl)), requests);
+        Optional<Long> token = requests.ifExists(this::ownToken).flatMap(own -> own);
+        if (token.isEmpty()) {
+            forget();
+        }
+        return token;
     }
 
     /** Returns whether this call is known to have created the znodes. */
@@ -86,9 +92,10 @@ final class Claim {
                 return true;
             }
             requests.await(client.sync(path));
-            return hasId(requests.await(client.get(path, null))) && requests.await(deleteUnlessReleased());
+            return requests.await(ownToken()).isPresent() && requests.await(deleteUnlessReleased());
         } catch (ClientException failure) {
-            if (failure.code() == ErrorCode.NO_NODE && failure.path().equals(hasMarker ? marker : path)) {
+            if (failure.code() == ErrorCode.NO_NODE
+                    && (!hasMarker || failure.path().equals(marker))) {
                 return false;
             }
             throw failure;
@@ -109,11 +116,26 @@ final class Claim {
         synchronized (this) {
             released = true;
         }
-        Cleanup.deleteIf(client, path, () -> client.get(path, null).thenApply(this::hasId));
+        Cleanup.deleteIf(client, path, () -> ownToken().thenApply(Optional::isPresent), this::forget);
     }
 
-    private boolean hasId(Data claim) {
-        return Arrays.equals(claim.bytes(), id);
+    /** Lets other consumers of the session use the path. Call when this claim is known not to exist. */
+    void forget() {
+        unmarked.remove(path, this);
+    }
+
+    /** Reads the fencing token of a claim without a marker, which is empty if the znode belongs to another claim. */
+    private CompletableFuture<Optional<Long>> ownToken() {
+        return client.stat(path, null).thenCompose(claim -> client.stat(item, null)
+                .thenApply(parent -> isOwn(claim, parent) ? Optional.of(claim.czxid()) : Optional.empty()));
+    }
+
+    /** The pzxid shows that the item's only child is still the znode that was read before. */
+    private boolean isOwn(Stat claim, Stat parent) {
+        return claim.ephemeralOwner() == client.sessionId()
+                && parent.numChildren() == 1
+                && parent.pzxid() == claim.czxid()
+                && equals(unmarked.get(path));
     }
 
     private CompletableFuture<Boolean> delete(String... paths) {
@@ -121,7 +143,7 @@ final class Claim {
                 .thenApply(results -> true);
     }
 
-    private static Change ephemeral(String path, byte @Nullable [] data, List<Acl> acl) {
-        return new Change.Create(path, data, CreateMode.EPHEMERAL, acl, 0);
+    private static Change ephemeral(String path, List<Acl> acl) {
+        return new Change.Create(path, null, CreateMode.EPHEMERAL, acl, 0);
     }
 }

@@ -83,15 +83,17 @@ final class Cleanup {
 
     /** Deletes a znode if it meets a condition. Syncs first, because the connected server may lag. */
     static void deleteIf(Client client, String path, Predicate<Stat> condition) {
-        deleteIf(client, path, () -> client.stat(path, null).thenApply(condition::test));
+        deleteIf(client, path, () -> client.stat(path, null).thenApply(condition::test), () -> {});
     }
 
-    /** Like {@link #deleteIf(Client, String, Predicate)}, for a condition that sends its own read. */
-    static void deleteIf(Client client, String path, Supplier<CompletableFuture<Boolean>> condition) {
+    /** Like {@link #deleteIf(Client, String, Predicate)}, for a condition that sends its own read. Runs a task after the last attempt. */
+    static void deleteIf(Client client, String path, Supplier<CompletableFuture<Boolean>> condition, Runnable ended) {
         var unused = retry(client, path, () -> client.sync(path)
-                .thenCompose(synced -> condition.get())
-                .thenCompose(met ->
-                        met ? client.delete(path, Client.ANY_VERSION) : CompletableFuture.completedFuture(path)));
+                        .thenCompose(synced -> condition.get())
+                        .thenCompose(met -> met
+                                ? client.delete(path, Client.ANY_VERSION)
+                                : CompletableFuture.completedFuture(path)))
+                .whenComplete((deleted, failure) -> ended.run());
     }
 
     private static boolean needsRetry(Client client, Throwable failure) {

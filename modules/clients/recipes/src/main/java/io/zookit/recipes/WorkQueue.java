@@ -250,6 +250,7 @@ public final class WorkQueue {
                 });
             } catch (RuntimeException failure) {
                 if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
+                    claim.forget();
                     return Optional.empty();
                 }
                 // The claim may have been created, and would block the item until the session ends.
@@ -327,6 +328,9 @@ public final class WorkQueue {
         /** Ends this claim, and returns whether this consumer has completed the item. */
         private boolean finish(boolean deleted) {
             boolean released = ended.getAndSet(true);
+            if (!released) {
+                claim.forget();
+            }
             if (!deleted && released && unresolved != null) {
                 // Either the release or the attempt whose response was lost has deleted the claim.
                 throw unresolved;

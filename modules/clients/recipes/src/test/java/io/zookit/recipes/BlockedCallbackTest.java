@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.client.SessionState;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +69,31 @@ class BlockedCallbackTest {
                     assertThrows(ClientException.class, () -> stuck.blocking().set("/large", null, Client.ANY_VERSION));
             unblock.release();
             assertTrue(failure.getMessage().contains("listener is blocked"), failure::getMessage);
+        }
+    }
+
+    @Test
+    void aSubscriptionDoesNotEndTheSessionOfABlockedCallback() {
+        ClientOptions options = ClientOptions.of(server.connectString()).withSessionTimeout(Duration.ofSeconds(3));
+        try (Client slow = Client.connect(options);
+                Group group = Group.follow(slow, "/group", members -> {}, failure -> {})) {
+            List<SessionState> states = new CopyOnWriteArrayList<>();
+            slow.direct().addStateListener(states::add);
+            blockCallbacks(slow, 80);
+
+            // A second client, which does wait in a recipe, shows when the timeouts have passed.
+            try (Client stuck = Client.connect(options)) {
+                stuck.later(unblock::acquireUninterruptibly);
+                for (int i = 0; i < 80; i++) {
+                    var unused = stuck.get("/large", null);
+                }
+                assertThrows(ClientException.class, () -> Lock.exclusive(stuck, "/lock"));
+                unblock.release(2);
+            }
+
+            slow.blocking().sync("/");
+            assertEquals(List.of(), states);
+            assertEquals(Map.of(), group.members());
         }
     }
 

@@ -15,9 +15,11 @@ import io.zookit.model.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +87,7 @@ class WorkQueueTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"countHardLimit=5", "byteHardLimit=3"})
+    @ValueSource(strings = {"countHardLimit=5", "byteHardLimit=3", "countHardLimit=5,byteHardLimit=3"})
     void aFullQueueDrains(String limit) throws Exception {
         assertDrains(fullQueue(limit), 0, 1, 2);
     }
@@ -151,5 +153,24 @@ class WorkQueueTest {
         client.blocking().deleteRecursively("/queue");
         filled();
         assertDrains(queue, 0, 1, 2);
+    }
+
+    @Test
+    void consumersOfOneSessionNeverShareAnItemOfAFullQueue() throws Exception {
+        fullQueue("countHardLimit=5,byteHardLimit=3");
+        List<FutureTask<Integer>> consumers = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            consumers.add(new FutureTask<>(() -> {
+                WorkQueue.Item item = new WorkQueue(client, "/queue").take();
+                assertTrue(item.done());
+                return (int) item.data()[0];
+            }));
+        }
+        consumers.forEach(consumer -> new Thread(consumer).start());
+        List<Integer> taken = new ArrayList<>();
+        for (FutureTask<Integer> consumer : consumers) {
+            taken.add(consumer.get());
+        }
+        assertEquals(List.of(0, 1, 2), taken.stream().sorted().toList());
     }
 }
