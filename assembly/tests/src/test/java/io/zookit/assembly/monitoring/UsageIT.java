@@ -1,6 +1,7 @@
 package io.zookit.assembly.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -9,6 +10,9 @@ import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
+import io.zookit.client.ClientException;
+import io.zookit.client.ClientOptions;
+import io.zookit.model.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,6 +98,25 @@ class UsageIT {
             assertTrue(carriedOut >= 4 && carriedOut < REQUESTS, () -> "carried out: " + carriedOut);
             String numbers = Server.word(server.port(), "mntr");
             assertTrue(numbers.contains("zk_path_rate_rejected\t" + (REQUESTS - carriedOut) + "\n"), numbers);
+            assertEachClientCanDecodeItsRefusal(server);
+        }
+    }
+
+    private static void assertEachClientCanDecodeItsRefusal(Server server) throws Exception {
+        try (Client apache = Client.connect(server);
+                var own = io.zookit.client.Client.connect(ClientOptions.of(server.connectString()))) {
+            KeeperException multi = assertThrows(KeeperException.APIErrorException.class, () -> {
+                while (true) {
+                    apache.zk().multi(List.of(Op.check("/app", -1), Op.check("/app", -1)));
+                }
+            });
+            assertEquals(2, multi.getResults().size(), "the C client aborts on a response without results");
+            ClientException throttled = assertThrows(ClientException.class, () -> {
+                while (true) {
+                    own.blocking().children("/app");
+                }
+            });
+            assertEquals(ErrorCode.THROTTLED_OP, throttled.code());
         }
     }
 
@@ -105,7 +129,7 @@ class UsageIT {
                 try {
                     assertEquals(3, client.zk().getData("/app", false, null).length);
                     count++;
-                } catch (KeeperException.ThrottledOpException refused) {
+                } catch (KeeperException.APIErrorException refused) {
                     assertEquals(2, client.zk().getChildren("/", false).size());
                 }
             }

@@ -203,6 +203,12 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         return refusal(request, reason, Part::grows);
     }
 
+    /** Returns a refusal whose response reports the given error for the first part. */
+    @Override
+    public Refusal wholeRefusal(Multi request, ErrorCode reason) {
+        return refusal(request, reason, part -> true);
+    }
+
     private Refusal refusal(Multi request, ErrorCode reason, Predicate<Part<?>> refused) {
         return Refusal.inBody(code(), reply -> {
             ErrorCode error = ErrorCode.OK;

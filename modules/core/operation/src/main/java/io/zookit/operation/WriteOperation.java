@@ -57,6 +57,11 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
         return new Refusal(code(), reason);
     }
 
+    /** Returns the refusal for a reason that concerns all parts of a request. */
+    default Refusal wholeRefusal(R request, ErrorCode reason) {
+        return new Refusal(code(), reason);
+    }
+
     /** Returns the refusal for a request that is not allowed to {@linkplain #grows add data}. */
     default Refusal growthRefusal(R request, ErrorCode reason) {
         return new Refusal(code(), reason);

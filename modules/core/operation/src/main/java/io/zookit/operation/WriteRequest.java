@@ -84,6 +84,11 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         return body == null ? refused(reason) : refused(operation.refusal(body, reason));
     }
 
+    /** Returns the refusal for this request for a reason that concerns all its parts. */
+    public Refusal wholeRefusal(ErrorCode reason) {
+        return body == null ? new Refusal(code(), reason) : operation.wholeRefusal(body, reason);
+    }
+
     /** Returns the refusal for this request if it is not allowed to {@linkplain #grows add data}. */
     public Refusal growthRefusal(ErrorCode reason) {
         return body == null ? new Refusal(code(), reason) : operation.growthRefusal(body, reason);

@@ -165,7 +165,7 @@ class ReloadTest {
             do {
                 error = client.exists("/", false).error();
             } while (error == 0);
-            assertEquals(-127, error);
+            assertEquals(-100, error);
             assertEquals(
                     List.of("limits.path.root: 1 / -> (not set)"),
                     reload("limits.enforceRates=true").applied());

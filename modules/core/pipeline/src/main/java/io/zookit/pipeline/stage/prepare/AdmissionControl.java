@@ -107,8 +107,18 @@ public final class AdmissionControl {
             return request.refused(diskFull(connection, write));
         }
         return rates.refuses(request.body(), connection.identities(), nowNanos)
-                ? request.refused(ErrorCode.THROTTLED_OP)
+                ? request.refused(rateExceeded(connection, request))
                 : request;
+    }
+
+    /** Only Zookit's client is known to support THROTTLED_OP; see {@link CapacityError}. */
+    private static Refusal rateExceeded(ClientConnection connection, Request request) {
+        if (connection.isZookitClient()) {
+            return new Refusal(request.code(), ErrorCode.THROTTLED_OP);
+        }
+        return request instanceof WriteRequest<?> write
+                ? write.wholeRefusal(CapacityError.DEFAULT)
+                : new Refusal(request.code(), CapacityError.DEFAULT);
     }
 
     /** Returns whether the client lacks an identity of a required scheme. */
