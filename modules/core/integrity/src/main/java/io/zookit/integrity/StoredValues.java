@@ -31,6 +31,7 @@ public final class StoredValues {
     public static final String SNAPSHOT_FORMAT = "snapshotFormat";
     public static final String POSITION = "durablePosition";
     public static final String VOTER_LIMITS = "voterLimits";
+    public static final String CLIENT_DEMAND = "clientDemand";
 
     /** A second copy of the membership. Without its membership, a member might not find the others, or might lead alone. */
     public static final String MEMBERSHIP_COPY = "membershipCopy";
@@ -57,6 +58,7 @@ public final class StoredValues {
             POSITION,
             SESSION_SECRET,
             VOTER_LIMITS,
+            CLIENT_DEMAND,
             ACCEPTED_EPOCH);
 
     private static final int HEX = 16;

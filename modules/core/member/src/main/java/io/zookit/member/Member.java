@@ -51,6 +51,7 @@ import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import io.zookit.pipeline.stage.prepare.WriteRoute;
 import io.zookit.pipeline.state.ServerRole;
+import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.consensus.EnsembleConsensus;

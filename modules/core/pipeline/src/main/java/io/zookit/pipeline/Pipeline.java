@@ -11,6 +11,7 @@ import io.zookit.pipeline.limits.RateLimits;
 import io.zookit.pipeline.limits.RateReport;
 import io.zookit.pipeline.memory.monitor.MemoryShedder;
 import io.zookit.pipeline.memory.monitor.PoolDemand;
+import io.zookit.pipeline.memory.monitor.StoredDemand;
 import io.zookit.pipeline.schedule.RequestScheduler;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.ClientAddresses;
@@ -26,6 +27,7 @@ import io.zookit.pipeline.stage.prepare.RequestRouter;
 import io.zookit.pipeline.stage.prepare.StartConditions;
 import io.zookit.pipeline.stage.prepare.WriteAuthorization;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.CycleTimer;
 import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.TimedTask;
@@ -40,6 +42,7 @@ public final class Pipeline implements AutoCloseable {
     private final AcceptStage accept;
     private final AdmissionControl admission;
     private final CycleTimer timer;
+    private final BackgroundTasks demandWriter;
 
     /**
      * Builds the stages without starting them.
@@ -56,6 +59,7 @@ public final class Pipeline implements AutoCloseable {
             List<TimedTask> moreTimers) {
         this.core = core;
         this.replication = replication;
+        this.demandWriter = new BackgroundTasks(core.parts.workers(), "bookkeeping");
         ServerContext server = core.server;
         PipelineOptions options = core.options;
         replication.dataBudget().own(options.limits().sizes().heap());
@@ -153,7 +157,8 @@ public final class Pipeline implements AutoCloseable {
                 now -> core.authenticate.nextDeadlineMillis()));
         timers.addAll(more);
         timers.add(core.heap);
-        timers.add(new PoolDemand(server.state(), core.memory, bytes -> {
+        StoredDemand stored = new StoredDemand(core.parts.storage().values(), demandWriter::add);
+        timers.add(new PoolDemand(server, core.memory, stored, core.options.sessionTimeoutMillisMax(), bytes -> {
             core.heap.demand(bytes);
             replication.dataBudget().demand(bytes);
         }));
@@ -208,5 +213,6 @@ public final class Pipeline implements AutoCloseable {
         core.log.close();
         core.snapshots.close();
         core.diskSpace.close();
+        demandWriter.close();
     }
 }

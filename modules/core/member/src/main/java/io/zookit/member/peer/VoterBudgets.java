@@ -12,6 +12,7 @@ import io.zookit.status.EnsembleConfig;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Ensures that the data fits into the heap of every voter. Each server publishes its own memory limit for data, and
  * enforces the limits of all voters. The limit of a disconnected voter still applies, because that voter must be able
  * to load the data when it rejoins, unless {@code limits.ignoreDisconnectedVoters} is set. A limit is lowered by
- * the {@code PoolDemand} of its voter, while that voter is connected.
+ * the last known {@code PoolDemand} of its voter, whose clients may be waiting for it to return.
  *
  * <p>The exception is an <em>undersized</em> voter, whose limit the persistent znodes already exceeded when this server
  * learned of it. Refusing writes cannot protect that voter, so its limit is ignored while the other connected voters
@@ -62,6 +63,9 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     private SortedMap<Long, Budget> voters;
 
     private boolean isStored = true;
+
+    /** The amount by which the demand of each voter lowers its limit. */
+    private final Map<Long, Long> withheldBytes = new HashMap<>();
 
     /** The voters whose limit the data has exceeded ever since the limit was reported. */
     private final SortedSet<Long> undersized = new TreeSet<>();
@@ -139,6 +143,13 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     private void reported(List<MemberReport> reports) {
         SortedMap<Long, Budget> before = voters;
         voters = budgets(reports, before);
+        for (MemberReport member : reports) {
+            if (member.connected() || !member.attributes().isEmpty()) {
+                String withheld = member.attributes().getOrDefault(WITHHELD, "");
+                withheldBytes.put(member.id(), withheld.matches("[0-9]{1,18}") ? Long.parseLong(withheld) : 0);
+            }
+        }
+        withheldBytes.keySet().retainAll(voters.keySet());
         undersized.removeIf(id -> !Objects.equals(before.get(id), voters.get(id)));
         unchecked.retainAll(voters.keySet());
         voters.forEach((id, budget) -> {
@@ -195,9 +206,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
             all.addAll(heap.dataBudget(demandBytes));
         }
         for (MemberReport voter : enforcedVoters(heap)) {
-            String withheld = voter.attributes().getOrDefault(WITHHELD, "");
-            boolean applies = voter.connected() && withheld.matches("[0-9]{1,18}");
-            all.add(budgetOf(voter).minus(applies ? Long.parseLong(withheld) : 0));
+            all.add(budgetOf(voter).minus(withheldBytes.getOrDefault(voter.id(), 0L)));
         }
         limit.budgets(all);
     }

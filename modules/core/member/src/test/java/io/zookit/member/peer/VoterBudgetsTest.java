@@ -161,7 +161,7 @@ class VoterBudgetsTest {
     }
 
     @Test
-    void theClientsOfAVoterCountOnlyWhileItIsConnected() {
+    void theClientsOfAVoterAlsoCountWhileItIsDown() {
         budgets.own(heap(-1));
         budgets.demand(1_000);
         Map<String, String> crowded = attributes.own();
@@ -169,6 +169,10 @@ class VoterBudgetsTest {
         attributes.reported(List.of(new MemberReport(2, true, true, crowded)));
         assertEquals(heap(-1).dataBytes() - 1_000, enforced());
         attributes.reported(List.of(new MemberReport(2, true, false, crowded)));
+        assertEquals(heap(-1).dataBytes() - 1_000, enforced());
+        attributes.reported(List.of(new MemberReport(2, true, false, Map.of())));
+        assertEquals(heap(-1).dataBytes() - 1_000, enforced(), "a new leader has no report of it");
+        attributes.reported(List.of(new MemberReport(2, true, true, attributes.own())));
         assertEquals(heap(-1).dataBytes(), enforced());
     }
 

@@ -13,9 +13,11 @@ import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.spi.MemoryBudget;
+import io.zookit.spi.consensus.Role;
 import io.zookit.tree.HeapLayout;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PoolDemandTest {
@@ -27,7 +29,15 @@ class PoolDemandTest {
     private final List<ClientConnection> connections = new ArrayList<>();
     private long reportedBytes;
     private long nowMillis;
-    private final PoolDemand demand = new PoolDemand(fixture.state, memory, bytes -> reportedBytes = bytes);
+    private PoolDemand demand;
+
+    @BeforeEach
+    void start() {
+        fixture.role.become(Role.LEADING, 1);
+        reportedBytes = 0;
+        StoredDemand stored = new StoredDemand(fixture.core.parts.storage().values(), Runnable::run);
+        demand = new PoolDemand(fixture.core.server, memory, stored, 30_000, bytes -> reportedBytes = bytes);
+    }
 
     private long measure() {
         memory.update(0, fixture.state.watches().bytes());
@@ -99,5 +109,27 @@ class PoolDemandTest {
         fixture.commit(new Txn.Delete(OpCode.DELETE, "/a"));
         assertEquals(0, fixture.state.tree().largestValueBytes());
         assertEquals(0, measure());
+    }
+
+    @Test
+    void watchesStillCountAfterARestartAndALongElection() {
+        connect(1, 60_000);
+        long bytes = measure();
+        assertTrue(bytes > 6 * MEGABYTE);
+        connections.forEach(fixture.state.watches()::removeAll);
+
+        start();
+        assertEquals(bytes, reportedBytes, "before the first write");
+        fixture.role.become(Role.LOOKING, 1);
+        for (int seconds = 0; seconds < 200; seconds++) {
+            assertEquals(bytes, measure());
+        }
+        fixture.role.become(Role.LEADING, 2);
+        for (int seconds = 0; seconds < 30; seconds++) {
+            assertEquals(bytes, measure());
+        }
+        assertEquals(0, measure());
+        start();
+        assertEquals(0, reportedBytes);
     }
 }

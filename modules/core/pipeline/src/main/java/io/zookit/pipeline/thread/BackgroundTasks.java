@@ -1,13 +1,12 @@
-package io.zookit.member;
+package io.zookit.pipeline.thread;
 
 import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.thread.Workers;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Runs tasks in order on one worker, which starts with the first task. Thread-safe. */
-final class BackgroundTasks implements AutoCloseable {
+public final class BackgroundTasks implements AutoCloseable {
     private final Workers workers;
     private final String role;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -15,13 +14,13 @@ final class BackgroundTasks implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param role the purpose of the tasks, used in the thread name */
-    BackgroundTasks(Workers workers, String role) {
+    public BackgroundTasks(Workers workers, String role) {
         this.workers = workers;
         this.role = role;
     }
 
     /** Queues a task, which must handle its own exceptions. */
-    synchronized void add(Runnable task) {
+    public synchronized void add(Runnable task) {
         tasks.add(task);
         if (worker != null) {
             worker.wake();
