@@ -15,8 +15,8 @@ import java.util.Comparator;
 
 /**
  * Looks after the connections that are under backpressure. It continues the work of a client that has read its output, and
- * closes a connection only if pausing it has not helped: its client has stopped reading, holds the memory that others have
- * long been waiting for, or would lose its session by waiting longer.
+ * closes a connection only if pausing it has not helped: its client holds the memory that others have long been waiting
+ * for, would lose its session by waiting longer, or has stopped reading and has no session that could expire.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -110,8 +110,10 @@ public final class SlowClients implements TimedTask {
             poll(connection);
             Session<ClientConnection> session = connection.session();
             int timeoutMillis = session == null ? READ_TIMEOUT_MILLIS : session.timeoutMillis();
-            if (unread.isStuck(
-                    connection, nowMillis, othersWait ? Math.min(timeoutMillis, STARVATION_MILLIS) : timeoutMillis)) {
+            boolean isStuck = unread.isStuck(
+                    connection, nowMillis, othersWait ? Math.min(timeoutMillis, STARVATION_MILLIS) : timeoutMillis);
+            // A frozen client sends no pings, so the expiry of its session abandons its connection.
+            if (isStuck && (othersWait || session == null || connection.isAbandoned())) {
                 close(connection, "the client is not reading its responses");
             }
         }

@@ -265,6 +265,16 @@ public final class MemoryAccount {
         return true;
     }
 
+    /** Returns the memory that plugins hold. */
+    public long pluginBytes() {
+        return pluginBytes.get();
+    }
+
+    /** Returns the most that plugins may hold now. */
+    public long pluginBytesMax() {
+        return pluginBytesMax;
+    }
+
     /** Charges memory that a plugin holds, or releases it if the number is negative. */
     public void chargePlugin(long bytes) {
         pluginBytes.addAndGet(bytes);
@@ -411,6 +421,11 @@ public final class MemoryAccount {
     /** Returns whether the output has reached its limit, so that the clients that hold it must read first. */
     public boolean isOutputFull() {
         return outputBytes >= outputBytesMax;
+    }
+
+    /** Returns whether so little output is unread that a client may exceed its window. */
+    public boolean isOutputPlentiful() {
+        return outputBytes < outputBytesMax / 2;
     }
 
     /** Returns whether a large response may be built now. One that exceeds the limit waits until little else is held. */

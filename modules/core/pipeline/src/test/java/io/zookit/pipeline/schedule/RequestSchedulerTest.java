@@ -236,7 +236,7 @@ class RequestSchedulerTest {
     }
 
     @Test
-    void readsBehindAWriteAreExecutedOnlyAsFastAsTheClientReads() {
+    void readsBetweenWritesTakeAboutHalfOfTheOutputMemory() {
         Client client = open();
         send(client, OpCode.CREATE, Requests.create("/a", false, 30_000));
         read(client, OpCode.GET_DATA, "/a", 200);
@@ -245,7 +245,7 @@ class RequestSchedulerTest {
         while (client.connection.memory().requestBytes() > 0) {
             cycle();
             fixture.commit();
-            assertTrue(fixture.memory.outputBytes() < 1.5 * MEGABYTE);
+            assertTrue(fixture.memory.outputBytes() < 2.5 * MEGABYTE);
             assertTrue(++cycles < 200);
             client.transport.take(Long.MAX_VALUE);
             unread.markDrained(client.connection);
@@ -297,19 +297,21 @@ class RequestSchedulerTest {
     }
 
     @Test
-    void onlyAClientThatReadsNothingIsClosed() {
+    void whileMemoryIsPlentifulAClientThatReadsNothingIsClosedOnlyAfterItsSession() {
         create("/a", MEGABYTE);
-        Client stuck = open();
-        Client steady = open();
-        read(stuck, OpCode.GET_DATA, "/a", 1);
-        read(steady, OpCode.GET_DATA, "/a", 1);
+        Client ended = open();
+        Client alive = open();
+        read(ended, OpCode.GET_DATA, "/a", 1);
+        read(alive, OpCode.GET_DATA, "/a", 1);
+        cycle();
+        ended.connection.abandon();
         for (int seconds = 0; seconds < 30; seconds++) {
             cycle();
             fixture.clock.forward(1_000);
-            steady.transport.take(1_000);
         }
-        assertTrue(stuck.transport.isClosed());
-        assertFalse(steady.transport.isClosed());
+
+        assertTrue(ended.transport.isClosed());
+        assertFalse(alive.transport.isClosed());
         assertEquals(1, fixture.violations.count(Limit.SLOW_CLIENT));
     }
 
@@ -394,5 +396,25 @@ class RequestSchedulerTest {
         cycle();
         assertEquals(List.of(abandoned.connection, closed.connection), emptied);
         assertEquals(1, fixture.proposals.queue().size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWindowBlocksNeitherAWriteNorAClientThatIsStillSending(boolean writes) {
+        create("/a", 200_000);
+        Client client = open();
+        read(client, OpCode.GET_DATA, "/a", 20);
+        cycle();
+        assertEquals(19, queued(client));
+
+        if (writes) {
+            write(client, 1);
+        } else {
+            client.connection.input().paused(true);
+        }
+        fixture.clock.forward(100);
+        cycle();
+
+        assertEquals(0, queued(client));
     }
 }

@@ -113,7 +113,7 @@ public final class StartConditions {
         if (!hasLease(connection, request.receivedNanos())) {
             return false;
         }
-        if (unread.mustReadFirst(connection)) {
+        if (unread.mustReadFirst(connection) && !mayExceedWindow(connection)) {
             limits.exceeded(
                     Limit.UNREAD_ANSWERS,
                     () -> connection.peer().remoteAddress()
@@ -127,6 +127,19 @@ public final class StartConditions {
             return true;
         }
         return connection.waitingCount() == 0 ? hasMemory(connection, read) : mayStartEarly(connection, read);
+    }
+
+    /**
+     * Delaying reads until their client takes the responses costs it nothing, unless writes wait behind them or the server has stopped reading. A
+     * client that does not read while it sends would then deadlock. In these cases, the window applies only if others need the memory.
+     */
+    private boolean mayExceedWindow(ClientConnection connection) {
+        RequestQueue queue = connection.queue();
+        return (queue.hasLeaderRequests()
+                        || queue.authentication() != null
+                        || connection.input().isPaused())
+                && memory.isOutputPlentiful()
+                && !anyWaitsForMemory();
     }
 
     private boolean hasLease(ClientConnection connection, long receivedNanos) {
