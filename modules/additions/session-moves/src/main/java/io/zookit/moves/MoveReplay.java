@@ -25,6 +25,9 @@ import io.zookit.wire.Xid;
  * <p>Not thread-safe; used only by the state thread.
  */
 final class MoveReplay {
+    static final MoveRefusal NO_MEMORY =
+            MoveRefusal.permanent("the member has too little free memory to move the watches");
+
     private static final MoveRefusal UNKNOWN_OUTCOME = MoveRefusal.ofAllMembers("the outcome of a write is unknown");
 
     private final ServerContext server;
@@ -55,9 +58,9 @@ final class MoveReplay {
         } else {
             replay.skipTo(request);
             if (!replay.add(request, context)) {
-                relay.refuseMove(MoveRefusal.ofAllMembers("the watches are malformed or exceed a limit"));
+                relay.refuseMove(MoveRefusal.permanent("the watches are malformed or exceed a limit"));
             } else if (!relay.chargeReplay()) {
-                relay.refuseMove(MoveRefusal.ofAllMembers("the member has too little free memory to move the watches"));
+                relay.refuseMove(NO_MEMORY);
             } else {
                 replies.reply(connection, request.xid(), replay.zxid(), ErrorCode.OK);
             }
@@ -86,7 +89,7 @@ final class MoveReplay {
         } else if (executed != null) {
             respond(relay, request, executed);
         } else if (!replay.activate(context)) {
-            relay.refuseMove(MoveRefusal.ofAllMembers("the watches exceed a limit"));
+            relay.refuseMove(MoveRefusal.permanent("the watches exceed a limit"));
         } else if (relay.state.finishReplay()) {
             relay.chargeReplay();
             server.statistics().countRelayMove();

@@ -148,10 +148,12 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
 
     /** Charges the current size of the replay's watches, and returns whether they fit. The caller must otherwise end the replay. */
     boolean chargeReplay() {
-        // The total is charged again, because a small increase would always be admitted.
-        memory.chargePlugin(-chargedReplayBytes);
         long bytes = state.replayBytes();
-        chargedReplayBytes = memory.tryChargePlugin(bytes) ? bytes : 0;
+        if (bytes != chargedReplayBytes) {
+            // The total is charged again, because a small increase would always be admitted.
+            memory.chargePlugin(-chargedReplayBytes);
+            chargedReplayBytes = memory.tryChargePlugin(bytes) ? bytes : 0;
+        }
         return chargedReplayBytes == bytes;
     }
 

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>A move never displaces a newer connection.</b> This member checks the moves that it has applied since the
  *       cursor, and the leader checks the rest.
  *   <li><b>A refusal leaves the old connection usable.</b> Only a move that the leader accepts fences connections on
- *       other members. Everything that the replay needs is therefore checked first, except the memory for its watches.
+ *       other members. Everything that the replay needs is therefore checked first, and the memory for its watches is reserved.
+ *       If the replay fails nevertheless, the relay can move again.
  * </ol>
  *
  * <p>Not thread-safe; used only by the state thread.
@@ -76,9 +77,28 @@ final class RelayMoves {
             relay.refuseMove(refusal);
             return false;
         }
+        return beginReplay(relay);
+    }
+
+    /** Reserves the memory of the replay and returns true, or refuses the move. */
+    private boolean beginReplay(MovingConnection relay) {
+        long bytes = WatchReplay.expectedBytes(relay.move.watches());
         relay.state.beginMove(
-                new WatchReplay(move.cursor(), state.tree().options().hashSalt()));
-        return true;
+                new WatchReplay(relay.move.cursor(), state.tree().options().hashSalt()), bytes);
+        if (relay.chargeReplay()) {
+            return true;
+        }
+        relay.refuseMove(
+                bytes > core.memory.pluginBytesMax()
+                        ? MoveReplay.NO_MEMORY
+                        : MoveRefusal.temporary("other moves are using the member's free memory"));
+        return false;
+    }
+
+    /** Leaves room for the moves in progress, which are charged like plugins, and for the session's watches to double. */
+    private boolean hasRoomForWatches(Move move, ClientConnection connection) {
+        long spareBytes = core.memory.pluginBytes() + WatchReplay.expectedBytes(move.watches());
+        return WatchReplay.fits(move.watches(), spareBytes, core.reads.context(connection));
     }
 
     /** Returns why this member cannot continue a relay's connection, or {@code null} if it can. */
@@ -98,6 +118,8 @@ final class RelayMoves {
         } else if (connect.connection().input().usesExtendedMultiRead()
                 && !member.extensions().extendsMultiRead()) {
             return MoveRefusal.permanent("the member lacks a protocol extension that the session uses");
+        } else if (move.has(Move.VOLUNTARY) && !hasRoomForWatches(move, connect.connection())) {
+            return MoveRefusal.permanent("the member's limits leave too little room for the watches");
         } else if (move.hasWatches() && !hasEvents(move)) {
             return MoveRefusal.permanent("the member does not have the missed events");
         } else if (move.hasWrites() && !history.writes().isCompleteAfter(sessionId, move.cursor())) {

@@ -37,6 +37,9 @@ final class RelayState {
     /** Present from the admission of a move until its replay ends. */
     private @Nullable WatchReplay replay;
 
+    /** The memory of the watches that the relay has announced. */
+    private long announcedBytes;
+
     /** Whether the leader logs reconnects and checks moves against them. */
     private boolean logsMoves;
 
@@ -57,9 +60,10 @@ final class RelayState {
     // ---- transitions
 
     /** Records that the relay's move has been admitted. */
-    void beginMove(WatchReplay missed) {
+    void beginMove(WatchReplay missed, long watchBytes) {
         Check.state(phase == Phase.CONNECTING, "a move begins on a connection that has a session");
         replay = missed;
+        announcedBytes = watchBytes;
     }
 
     /** Records that the connection has its session. */
@@ -107,7 +111,7 @@ final class RelayState {
     }
 
     long replayBytes() {
-        return replay == null ? 0 : replay.heapBytes();
+        return replay == null ? 0 : Math.max(announcedBytes, replay.heapBytes());
     }
 
     // ---- the flags of notices

@@ -138,12 +138,16 @@ final class RelayFixture {
 
     /** Returns a relay that has requested a conditional move. */
     Relay move(long sessionId) {
+        return move(sessionId, new RelayConnect.Move(0, 1, 0, false, false));
+    }
+
+    Relay move(long sessionId, RelayConnect.Move move) {
         SilentConnection transport = new SilentConnection();
         ClientConnection connection = new ClientConnection(1, transport, core.replies, List.of(), 0);
         ConnectRequest request =
                 Requests.connect(sessionId, core.parts.passwords().password(sessionId));
         JuteWriter frame = new JuteWriter(128);
-        new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(0, 1, 0, false, false)).write(frame);
+        new RelayConnect(request, 50, null, new byte[0], move).write(frame);
 
         JuteReader payload = new JuteReader(frame.toByteBuffer().position(Integer.BYTES));
         ProtocolSelector.Selection selection = relays.select(connection, ConnectRequest.read(payload), payload);

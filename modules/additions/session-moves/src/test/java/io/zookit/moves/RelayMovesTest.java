@@ -13,8 +13,13 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.moves.RelayFixture.Relay;
+import io.zookit.operation.MultiReadLimits;
+import io.zookit.operation.RequestLimits;
+import io.zookit.operation.WatchLimits;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.MemoryLimits;
+import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
@@ -29,6 +34,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Conditional moves, at the leader and at the member that receives the session. */
@@ -256,5 +262,55 @@ class RelayMovesTest {
     private static RelayNotice lastNotice(Relay relay) {
         List<ByteBuffer> frames = relay.transport().frames();
         return RelayNotice.read(new JuteReader(frames.get(frames.size() - 1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, 0, 0", "0, 100000, 0", "0, 0, 300000"})
+    void aVoluntaryMoveBeyondAWatchLimitFencesNothing(int count, long connectionBytes, long totalBytes) {
+        become(Role.FOLLOWING, true);
+        fixture.core.reads.limits(new RequestLimits(
+                count,
+                0,
+                false,
+                new WatchLimits(connectionBytes, totalBytes),
+                MultiReadLimits.UNLIMITED,
+                fixture.core.violations));
+
+        assertTrue(lastNotice(moveWatches(SESSION, RelayConnect.Move.VOLUNTARY, 1_000))
+                .has(RelayNotice.PERMANENT));
+        assertEquals(List.of(), fixture.consensus.drainCalls());
+
+        Relay smaller = moveWatches(SESSION, RelayConnect.Move.VOLUNTARY, 500);
+        fixture.commitMove();
+        assertTrue(fixture.owns(smaller.connection()));
+    }
+
+    @Test
+    void movesTakeTurnsForTheMemoryOfTheirWatches() {
+        become(Role.FOLLOWING, true);
+        fixture.core.server.state().sessions().add(SESSION + 1, TIMEOUT_MILLIS);
+        fixture.core.memory.limits(new MemoryLimits(MemoryBudget.of(64 << 20), 1 << 20, 1, 1 << 20, true));
+        Relay first = moveWatches(SESSION, 0, 100_000);
+        fixture.consensus.drainCalls();
+
+        RelayNotice refusal = lastNotice(moveWatches(SESSION + 1, 0, 100_000));
+        assertEquals(RelayNotice.Kind.LEAVE, refusal.kind());
+        assertFalse(refusal.has(RelayNotice.PERMANENT));
+        assertTrue(lastNotice(moveWatches(SESSION + 1, 0, 1_000_000)).has(RelayNotice.PERMANENT));
+        assertEquals(List.of(), fixture.consensus.drainCalls());
+
+        first.connection().markClosed();
+        first.connection().releaseIdentitiesIfUnused(fixture.core.memory);
+        assertEquals(0, fixture.core.memory.pluginBytes());
+        Relay second = moveWatches(SESSION + 1, 0, 100_000);
+        fixture.commitMove();
+        assertTrue(fixture.owns(second.connection()));
+    }
+
+    private Relay moveWatches(long sessionId, int flags, int count) {
+        return fixture.move(
+                sessionId,
+                new RelayConnect.Move(
+                        0, 1, flags, false, false, new RelayConnect.WatchTotals(count, count, 20 * count)));
     }
 }

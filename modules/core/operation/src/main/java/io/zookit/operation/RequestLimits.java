@@ -61,6 +61,12 @@ public record RequestLimits(
         return fits ? checkWatchBytes(watches, path, type, caller) : tooManyWatches(caller);
     }
 
+    /** Returns whether a new connection could restore a number of watches of a size, beside other watches. */
+    boolean admitsWatches(int count, long bytes, long otherBytes) {
+        return (watchesPerConnection == 0 || count <= watchesPerConnection + 1L)
+                && watchLimits.exceededBy(bytes, bytes + otherBytes) == null;
+    }
+
     private ErrorCode checkWatchBytes(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
         Limit exceeded = watchLimits.exceededBy(watches, path, type, caller);
         if (exceeded == null) {

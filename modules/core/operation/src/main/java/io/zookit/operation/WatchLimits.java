@@ -44,8 +44,12 @@ public record WatchLimits(long connectionBytes, long totalBytes, LongSupplier po
         if (cost.watcherBytes() == 0) {
             return null;
         }
-        long own = watches.bytes(caller) + cost.watcherBytes();
-        long all = watches.bytes() + cost.tableBytes();
+        return exceededBy(watches.bytes(caller) + cost.watcherBytes(), watches.bytes() + cost.tableBytes());
+    }
+
+    /** Returns the limit that these bytes of one connection and of all connections exceed, or {@code null}. */
+    @Nullable
+    Limit exceededBy(long own, long all) {
         long ownMax = connectionBytes < 0 ? totalBytes / 2 : connectionBytes;
         if (ownMax > 0 && own > ownMax) {
             return Limit.CONNECTION_WATCH_BYTES;

@@ -9,6 +9,7 @@ import io.zookit.tree.TreeReader;
 import io.zookit.watch.WatchCatchUp;
 import io.zookit.watch.WatchConsumer;
 import io.zookit.watch.WatchTable;
+import io.zookit.wire.RelayConnect.WatchTotals;
 import io.zookit.wire.Xid;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,6 +26,25 @@ public final class WatchReplay {
     public WatchReplay(long zxid, long hashSalt) {
         this.zxid = zxid;
         this.watches = new WatchTable<>(hashSalt);
+    }
+
+    /** Returns the memory that a replay of the announced watches will take. */
+    public static long expectedBytes(WatchTotals totals) {
+        return WatchTable.estimateBytes(totals.count(), totals.paths(), totals.pathChars());
+    }
+
+    /**
+     * Returns whether the announced watches are within the limits, even if they share no path with others.
+     *
+     * @param spareBytes the memory for watches that must remain
+     */
+    public static boolean fits(WatchTotals totals, long spareBytes, ReadContext context) {
+        return totals.count() == 0
+                || context.limits()
+                        .admitsWatches(
+                                totals.count(),
+                                expectedBytes(totals),
+                                context.watches().bytes() + spareBytes);
     }
 
     /** Returns the zxid up to which all events have been sent. */

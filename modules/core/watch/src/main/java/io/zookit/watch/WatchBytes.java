@@ -24,6 +24,11 @@ final class WatchBytes {
         return PATH + (characters < LARGE_ARRAY ? characters : 2 * characters);
     }
 
+    /** Returns the memory of watches on Latin-1 paths that nobody else watches. */
+    static long of(long watches, long paths, long pathChars) {
+        return watches * WATCH + paths * PATH + pathChars;
+    }
+
     private static boolean isLatin1(String path) {
         for (int i = 0; i < path.length(); i++) {
             if (path.charAt(i) > LATIN_1_MAX) {

@@ -278,6 +278,11 @@ public final class WatchTable<W> {
         return watched == null || known == null ? mode.tables() : watched.tablesOnlyBy(mode, known);
     }
 
+    /** Estimates the memory of one watcher's watches from their number, and the number and total length of their paths. */
+    public static long estimateBytes(int watches, int paths, int pathChars) {
+        return WatchBytes.of(watches, paths, pathChars);
+    }
+
     /** Returns the estimated memory of all watches. A path counts once, however many watchers it has. */
     public long bytes() {
         return bytes;

@@ -2,7 +2,7 @@ package io.zookit.relay;
 
 /** Why a relay closes its client's connection. */
 public enum CloseCause {
-    /** The session was closed or has expired. */
+    /** The session was closed or has expired, or its client has disconnected. */
     SESSION_ENDED,
     /** A member closed the connection deliberately, or refused a move that no member can hide. */
     CLOSED_BY_MEMBER,

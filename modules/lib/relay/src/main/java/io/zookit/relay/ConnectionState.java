@@ -211,15 +211,18 @@ final class ConnectionState {
         return (flags & RelayNotice.REPLAYS_READS) != 0;
     }
 
-    /** @param optional whether the old connection remains usable after a refusal */
-    RelayConnect.Move condition(int attempt, boolean optional) {
+    /** Returns the condition of a move that only restarts the session timeout, and needs no replay. */
+    RelayConnect.Move renewal(int attempt) {
+        return new RelayConnect.Move(cursor, attempt, 0, false, false);
+    }
+
+    /** @param causeFlags the flags that state how much the session needs the move */
+    RelayConnect.Move condition(int attempt, int causeFlags) {
         requestedCursor = cursor;
         List<Request> reads = requests.readsBeforeWrites();
-        int moveFlags = flags
-                | (optional ? RelayConnect.Move.OPTIONAL : 0)
-                | (reads.isEmpty() ? 0 : RelayConnect.Move.READS_BEFORE_WRITES);
+        int moveFlags = flags | causeFlags | (reads.isEmpty() ? 0 : RelayConnect.Move.READS_BEFORE_WRITES);
         boolean hasWatches = !watches.isEmpty() || reads.stream().anyMatch(Request::setsWatch);
-        return new RelayConnect.Move(cursor, attempt, moveFlags, hasWatches, requests.hasWrites());
+        return new RelayConnect.Move(cursor, attempt, moveFlags, hasWatches, requests.hasWrites(), watches.totals());
     }
 
     /** Sends the credentials, the watches and the requests in flight to a new member. */

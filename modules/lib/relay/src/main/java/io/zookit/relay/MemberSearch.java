@@ -97,6 +97,13 @@ final class MemberSearch<M> {
         return candidate != null;
     }
 
+    /** Counts the timeout of a connection attempt from a later time. */
+    void connectingSince(long millis) {
+        if (step == Step.CONNECTING) {
+            stepDeadline = Math.max(stepDeadline, millis + move().attemptTimeoutMillis());
+        }
+    }
+
     /** Sends the candidate its first frame, and waits for its decision. */
     void handshake(byte[] frame, long deadline) {
         enter(Step.HANDSHAKING, deadline);

@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.wire.RelayConnect;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,15 @@ final class Move<M> {
         return failures == 0 && (cause == MoveCause.MEMBER_LEAVING || cause == MoveCause.REQUESTED);
     }
 
+    /** Returns the flags for an attempt while the old connection is open. */
+    int flags() {
+        return switch (cause) {
+            case MEMBER_LEAVING -> 0;
+            case REQUESTED -> RelayConnect.Move.OPTIONAL | RelayConnect.Move.VOLUNTARY;
+            default -> RelayConnect.Move.OPTIONAL;
+        };
+    }
+
     /** Restricts the move to one member; {@code null} allows any. */
     void target(@Nullable M member) {
         target = member;
@@ -77,6 +87,9 @@ final class Move<M> {
         lastRefusal = reason;
         if (permanently) {
             refusing.add(member);
+        }
+        // A requested move can return to the member that it has left.
+        if (permanently && cause != MoveCause.REQUESTED) {
             giveUpMillis = Math.min(giveUpMillis, now + options.heartbeatMillis());
         }
     }
@@ -84,6 +97,11 @@ final class Move<M> {
     /** Gives every member another chance after the old connection is lost. They have no reason to be cautious now. */
     void connectionLost(long now) {
         refusing.clear();
+        replayFailed(now);
+    }
+
+    /** Allows time for the other members, however long the member that accepted the session has kept it. */
+    void replayFailed(long now) {
         target = null;
         giveUpMillis = Math.max(giveUpMillis, now + options.silenceMillis());
     }

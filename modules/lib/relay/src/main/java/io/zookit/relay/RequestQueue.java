@@ -1,5 +1,6 @@
 package io.zookit.relay;
 
+import io.zookit.model.OpCode;
 import io.zookit.relay.Request.Kind;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
@@ -9,6 +10,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,6 +179,12 @@ final class RequestQueue {
     boolean oldestIs(Kind kind) {
         Request oldest = oldest();
         return oldest != null && oldest.kind() == kind;
+    }
+
+    /** Returns whether the client waits for a response, and is not closing its session. */
+    boolean awaitsService() {
+        return bytes > 0
+                && Stream.concat(inFlight.stream(), held.stream()).noneMatch(each -> each.is(OpCode.CLOSE_SESSION));
     }
 
     boolean hasHeld() {

@@ -40,11 +40,19 @@ final class SessionHandshake {
                 .array();
     }
 
-    /** @param optional whether the old connection remains usable after a refusal */
-    byte[] nextFrame(ConnectionState state, boolean optional) {
-        RelayConnect.Move condition = sessionId == 0 ? null : state.condition(++attempts, optional);
+    /** @param causeFlags see {@link ConnectionState#condition} */
+    byte[] nextFrame(ConnectionState state, int causeFlags) {
+        return frame(state.ticket(), sessionId == 0 ? null : state.condition(++attempts, causeFlags));
+    }
+
+    /** Returns the frame of a move that only restarts the session timeout. */
+    byte[] renewalFrame(ConnectionState state) {
+        return frame(new byte[0], state.renewal(++attempts));
+    }
+
+    private byte[] frame(byte[] ticket, RelayConnect.@Nullable Move condition) {
         JuteWriter writer = new JuteWriter(128);
-        new RelayConnect(request, heartbeatMillis, client, state.ticket(), condition).write(writer);
+        new RelayConnect(request, heartbeatMillis, client, ticket, condition).write(writer);
         return writer.toByteArray();
     }
 

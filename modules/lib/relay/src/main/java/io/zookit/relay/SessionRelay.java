@@ -49,6 +49,9 @@ public final class SessionRelay<M> {
     private boolean adopted;
     private String closeDetail = "";
 
+    /** When the attempts to renew the session end, after its client has disconnected. */
+    private long renewalEndMillis = MemberSearch.NEVER;
+
     /** The body of the auth packet that precedes the client's next request, or {@code null}. */
     private byte @Nullable [] nextToken;
 
@@ -129,6 +132,34 @@ public final class SessionRelay<M> {
             stream.requests().keepAlive(now, handshake().timeoutMillis());
             sendRequests();
         }
+    }
+
+    /**
+     * Reports that the client has disconnected. If it has given up on an unresponsive member, the relay renews the session through another one, even
+     * if the session cannot move. A client with only one address waits longer before it reconnects, and could otherwise lose its session.
+     *
+     * @return whether a renewal has started; the caller then keeps driving the relay until {@link RelayEffects#close}
+     */
+    public boolean clientClosed(long now) {
+        boolean isUnserved = phase == Phase.DETACHED
+                || (hasMember() && !readPaused && now - lastLifeMillis >= options.silenceMillis());
+        if (!isUnserved
+                || sessionId() == 0
+                || isClientSilent(now)
+                || !stream.requests().awaitsService()) {
+            return false;
+        }
+        renewalEndMillis = now + moveTimeoutMillis();
+        startMove(MoveCause.UNRESPONSIVE, now);
+        if (!search.hasCandidate()) {
+            attempt(now);
+        }
+        return isRenewing();
+    }
+
+    /** Returns whether the renewal of {@link #clientClosed} is in progress. */
+    public boolean isRenewing() {
+        return renewalEndMillis != MemberSearch.NEVER;
     }
 
     private void open(ConnectRequest request, long now) {
@@ -232,14 +263,9 @@ public final class SessionRelay<M> {
         if (notice.kind() == RelayNotice.Kind.CLOSE && expectsClose) {
             memberClosed(now);
         } else if (notice.kind() == RelayNotice.Kind.CLOSE) {
-            close(CloseCause.CLOSED_BY_MEMBER, notice.reason());
+            notServed(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && phase == Phase.REPLAYING) {
-            M refusing = Objects.requireNonNull(member);
-            detach(MoveCause.REFUSED, now);
-            move().refused(refusing, notice.reason(), notice.has(RelayNotice.PERMANENT), now);
-            if (!search.is(Step.CONNECTING)) {
-                retry(MoveCause.REFUSED, now);
-            }
+            replayRefused(notice.reason(), notice.has(RelayNotice.PERMANENT), now);
         } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
             expectsClose = true;
             stay();
@@ -248,9 +274,27 @@ public final class SessionRelay<M> {
         }
     }
 
+    /** Closes the client's connection, unless a requested move has led to this member. The previous one may then take the session back. */
+    private void notServed(CloseCause cause, String reason, long now) {
+        if (phase == Phase.REPLAYING && move().cause() == MoveCause.REQUESTED) {
+            replayRefused(reason, true, now);
+        } else {
+            close(cause, reason);
+        }
+    }
+
+    private void replayRefused(String reason, boolean permanently, long now) {
+        M refusing = Objects.requireNonNull(member);
+        detach(MoveCause.REFUSED, now);
+        move().refused(refusing, reason, permanently, now);
+        if (!search.is(Step.CONNECTING)) {
+            retry(MoveCause.REFUSED, now);
+        }
+    }
+
     private void progressed(SessionStream.Progress progress, long now) {
         if (progress == SessionStream.Progress.NOT_RESTORED) {
-            close(CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches");
+            notServed(CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches", now);
         } else if (progress == SessionStream.Progress.TOKEN_REJECTED) {
             // Passing AuthFailed on would make the client give up its session, although the next token may be valid.
             close(CloseCause.CLOSED_BY_MEMBER, "the member has rejected the shared token; its log gives the reason");
@@ -295,6 +339,8 @@ public final class SessionRelay<M> {
     private void detach(MoveCause reason, long now) {
         if (phase == Phase.SERVING) {
             move().connectionLost(now);
+        } else {
+            move().replayFailed(now);
         }
         phase = Phase.DETACHED;
         member = null;
@@ -376,10 +422,22 @@ public final class SessionRelay<M> {
     }
 
     private @Nullable String obstacle(long now) {
-        // A move restarts the session timeout. A client gives up after two thirds of it without a response.
-        return now - lastClientMillis > handshake().timeoutMillis() * 3L / 4
+        if (isRenewing() && handshake().attempts() < RelayConnect.Move.ATTEMPT_MAX) {
+            return null;
+        }
+        return isClientSilent(now)
                 ? "the client has stopped sending pings"
                 : stream.obstacle(handshake().attempts());
+    }
+
+    /** A move restarts the session timeout. A live client gives up after two thirds of it without a response. */
+    private boolean isClientSilent(long now) {
+        return now - lastClientMillis > handshake().timeoutMillis() * 3L / 4;
+    }
+
+    /** Reports that the candidate connection has waited behind others until a time. That wait does not count toward its timeout. */
+    public void candidateQueued(long untilMillis) {
+        search.connectingSince(untilMillis);
     }
 
     /** Reports that the connection requested by {@link RelayEffects#connect} is open. */
@@ -387,9 +445,11 @@ public final class SessionRelay<M> {
         if (!search.is(Step.CONNECTING) || !mayAttempt(now)) {
             return;
         }
-        boolean optional = hasMember() && move().cause() != MoveCause.MEMBER_LEAVING;
+        byte[] frame = isRenewing()
+                ? handshake().renewalFrame(stream.state())
+                : handshake().nextFrame(stream.state(), hasMember() ? move().flags() : 0);
         long timeoutMillis = handshake().isClientResuming() ? moveTimeoutMillis() : move().attemptTimeoutMillis();
-        search.handshake(handshake().nextFrame(stream.state(), optional), now + timeoutMillis);
+        search.handshake(frame, now + timeoutMillis);
     }
 
     /** Handles a frame from the candidate. If it accepts the session, its further frames belong to {@link #memberFrame}. */
@@ -436,7 +496,9 @@ public final class SessionRelay<M> {
         if (sessionId() == 0) {
             effects.sendToClient(adopted ? frame : SessionHandshake.withoutRelayAbility(frame));
         }
-        if (timeoutMillis <= 0 || password == null) {
+        if (isRenewing()) {
+            endRenewal();
+        } else if (timeoutMillis <= 0 || password == null) {
             rejected(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
         } else if (sessionId() == 0) {
             handshake().established(id, timeoutMillis, password);
@@ -520,6 +582,9 @@ public final class SessionRelay<M> {
 
     /** Handles timeouts. Call this regularly or at {@link #deadlineMillis}, after passing on the frames that have arrived. */
     public void tick(long now) {
+        if (now >= renewalEndMillis) {
+            endRenewal();
+        }
         if (now >= silenceDeadline()) {
             memberSilent(now);
         }
@@ -548,11 +613,16 @@ public final class SessionRelay<M> {
 
     /** Returns when {@link #tick} has work, or {@link Long#MAX_VALUE}. Any other call may change the result. */
     public long deadlineMillis() {
-        return Math.min(silenceDeadline(), search.deadlineMillis());
+        return Math.min(renewalEndMillis, Math.min(silenceDeadline(), search.deadlineMillis()));
+    }
+
+    private void endRenewal() {
+        close(CloseCause.SESSION_ENDED, "the client has disconnected");
     }
 
     private void close(CloseCause reason, String detail) {
         phase = Phase.CLOSED;
+        renewalEndMillis = MemberSearch.NEVER;
         search.stop();
         deferred.clear();
         closeDetail = detail;

@@ -2,6 +2,7 @@ package io.zookit.relay;
 
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect.WatchTotals;
 import io.zookit.wire.Xid;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,6 +62,17 @@ final class WatchSet {
 
     long bytes() {
         return bytes;
+    }
+
+    WatchTotals totals() {
+        int count = 0;
+        long pathChars = 0;
+        for (Map.Entry<String, Integer> entry : kindsByPath.entrySet()) {
+            count += (entry.getValue() & (DATA | PERSISTENT | RECURSIVE)) == 0 ? 0 : 1;
+            count += (entry.getValue() & (CHILD | PERSISTENT)) == 0 ? 0 : 1;
+            pathChars += entry.getKey().length();
+        }
+        return new WatchTotals(count, kindsByPath.size(), (int) Math.min(Integer.MAX_VALUE, pathChars));
     }
 
     private static long heapBytes(String path) {

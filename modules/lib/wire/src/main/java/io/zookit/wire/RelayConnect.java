@@ -52,8 +52,10 @@ public record RelayConnect(
      * @param flags the flags of the latest notice, and those defined here
      * @param hasWatches whether the relay will restore watches
      * @param hasWrites whether the relay has sent writes whose responses it has not received
+     * @param watches the size of the watches, for which the member reserves memory
      */
-    public record Move(long cursor, int attempt, int flags, boolean hasWatches, boolean hasWrites) {
+    public record Move(
+            long cursor, int attempt, int flags, boolean hasWatches, boolean hasWrites, WatchTotals watches) {
         /** The highest attempt number. */
         public static final int ATTEMPT_MAX = 1 << 21;
 
@@ -63,10 +65,30 @@ public record RelayConnect(
         /** The flag of a relay that still has its old connection, and prefers a refusal to a replay that may fail. */
         public static final int OPTIONAL = 1 << 17;
 
+        /** The flag of a relay whose old member works, so that it moves only to a member with room to spare. */
+        public static final int VOLUNTARY = 1 << 18;
+
+        /** Creates a condition that announces no watches. */
+        public Move(long cursor, int attempt, int flags, boolean hasWatches, boolean hasWrites) {
+            this(cursor, attempt, flags, hasWatches, hasWrites, WatchTotals.NONE);
+        }
+
         /** Returns whether a flag is set. */
         public boolean has(int flag) {
             return (flags & flag) != 0;
         }
+    }
+
+    /**
+     * The size of a session's watches.
+     *
+     * @param count the number of watches, counted as for {@code mntr}
+     * @param paths the number of distinct paths
+     * @param pathChars their total length
+     */
+    public record WatchTotals(int count, int paths, int pathChars) {
+        /** The totals of a relay that has no watches, or does not announce them. */
+        public static final WatchTotals NONE = new WatchTotals(0, 0, 0);
     }
 
     /** Returns the cxid under which a relay's write is logged. The writes in flight must have different values. */
@@ -123,6 +145,9 @@ public record RelayConnect(
             writer.writeInt(move.flags());
             writer.writeBoolean(move.hasWatches());
             writer.writeBoolean(move.hasWrites());
+            writer.writeInt(move.watches().count());
+            writer.writeInt(move.watches().paths());
+            writer.writeInt(move.watches().pathChars());
         }
         writer.endFrame(frame);
     }
@@ -159,9 +184,24 @@ public record RelayConnect(
 
     private static Move readMove(JuteReader reader) {
         Move move = new Move(
-                reader.readLong(), reader.readInt(), reader.readInt(), reader.readBoolean(), reader.readBoolean());
+                reader.readLong(),
+                reader.readInt(),
+                reader.readInt(),
+                reader.readBoolean(),
+                reader.readBoolean(),
+                readWatches(reader));
         require(move.attempt() > 0 && move.attempt() <= Move.ATTEMPT_MAX, "attempt number");
         return move;
+    }
+
+    /** Relays up to 1.1.0 omit these fields. */
+    private static WatchTotals readWatches(JuteReader reader) {
+        if (reader.remaining() < 3 * Integer.BYTES) {
+            return WatchTotals.NONE;
+        }
+        WatchTotals totals = new WatchTotals(reader.readInt(), reader.readInt(), reader.readInt());
+        require(totals.count() >= 0 && totals.paths() >= 0 && totals.pathChars() >= 0, "size of the watches");
+        return totals;
     }
 
     static byte[] readBytes(JuteReader reader) {

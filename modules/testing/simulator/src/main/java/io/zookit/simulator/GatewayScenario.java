@@ -3,9 +3,7 @@ package io.zookit.simulator;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.Connection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +23,7 @@ final class GatewayScenario {
     static final int UNTRUSTED = 109;
 
     private final Map<Long, Long> latestOpenedMicros = new HashMap<>();
-    private final Set<Long> movedSessions = new HashSet<>();
+    private final Map<Long, SimulatedServer> destinations = new HashMap<>();
     private int connections;
 
     static boolean isPartOf(SimulationOptions options) {
@@ -76,12 +74,18 @@ final class GatewayScenario {
     }
 
     /** Records that a gateway has moved a session. */
-    void moved(long sessionId) {
-        movedSessions.add(sessionId);
+    void moved(long sessionId, SimulatedServer to) {
+        destinations.put(sessionId, to);
+    }
+
+    /** Returns the member to which a session has moved last, or {@code null}. */
+    @Nullable
+    SimulatedServer destination(long sessionId) {
+        return destinations.get(sessionId);
     }
 
     boolean hasMoved(long sessionId) {
-        return movedSessions.contains(sessionId);
+        return destinations.containsKey(sessionId);
     }
 
     static Violation violation(int client, String what) {

@@ -54,6 +54,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private @Nullable MemberLink member;
     private @Nullable MemberLink candidate;
     private boolean closesSession;
+    private boolean hasPlannedMove;
+    private boolean isClientGone;
     private boolean closed;
 
     SimulatedGateway(
@@ -81,8 +83,18 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     /** Starts a planned move. */
     void moveTo(SimulatedServer target) {
-        relay.move(target, now());
+        planMove(target);
         scheduleTick();
+    }
+
+    private void planMove(@Nullable SimulatedServer target) {
+        hasPlannedMove |= relay.isMovable();
+        relay.move(target, now());
+    }
+
+    /** Makes the session unmovable. */
+    void pin() {
+        relay.releaseRetained("the session is pinned");
     }
 
     @Override
@@ -96,6 +108,16 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     @Override
     public void closed() {
+        isClientGone = true;
+        if (!closed && relay.clientClosed(now())) {
+            world.trace(100 + number, "gateway renews", relay.sessionId(), 0);
+            scheduleTick();
+        } else {
+            closeLinks();
+        }
+    }
+
+    private void closeLinks() {
         closed = true;
         disconnect(MoveCause.REQUESTED);
         cancel(MoveCause.REQUESTED);
@@ -148,7 +170,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                 && injectsFaults()
                 && chance.percent(UNTRUSTED_PERCENT);
         int source = untrusted ? GatewayScenario.UNTRUSTED : GatewayScenario.TRUSTED;
-        MemberLink link = new MemberLink(world.network.connect(machine, server.machine()), untrusted);
+        MemberLink link = new MemberLink(server, world.network.connect(machine, server.machine()), untrusted);
         candidate = link;
         link.connection.setDialerEndpoint(link);
         link.superseded = world.gateways.isSuperseded(relay.sessionId(), acceptedMicros);
@@ -192,7 +214,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     @Override
     public void promote() {
         if (acceptedMicros != Long.MAX_VALUE) {
-            world.gateways.moved(relay.sessionId());
+            world.gateways.moved(relay.sessionId(), Objects.requireNonNull(candidate).server);
         }
         member = candidate;
         candidate = null;
@@ -200,6 +222,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     @Override
     public void moved(MoveCause cause, long pauseMillis) {
+        hasPlannedMove = false;
         world.trace(100 + number, "gateway moved " + cause, relay.sessionId(), pauseMillis);
         // An Apache leader does not log reconnects.
         if (Objects.requireNonNull(member).superseded && !world.deployment.isMixed()) {
@@ -213,11 +236,11 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         if (cause == CloseCause.PROTOCOL_ERROR) {
             throw GatewayScenario.violation(number, "has received an " + relay.closeDetail());
         }
-        if (member != null && !member.ended && !member.mayEndSession) {
+        if (member != null && !member.ended && !member.mayEndSession && !isClientGone) {
             throw GatewayScenario.violation(number, "has given up a usable connection: " + relay.closeDetail());
         }
         client.close(false);
-        closed();
+        closeLinks();
     }
 
     /** A client with a direct twin meets only the faults that the twin meets too. */
@@ -265,6 +288,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     private final class MemberLink implements Endpoint<ClientFrame> {
         private final Connection<ClientFrame> connection;
+        private final SimulatedServer server;
         private final boolean untrusted;
         private final Queue<byte[]> frames = new ArrayDeque<>();
         private ByteBuffer input = ByteBuffer.allocate(0);
@@ -277,7 +301,8 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         /** Whether the member has sent something after which a direct connection would end too. */
         private boolean mayEndSession;
 
-        MemberLink(Connection<ClientFrame> connection, boolean untrusted) {
+        MemberLink(SimulatedServer server, Connection<ClientFrame> connection, boolean untrusted) {
+            this.server = server;
             this.untrusted = untrusted;
             this.connection = connection;
         }
@@ -319,7 +344,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                 throw GatewayScenario.violation(number, "is not trusted, but has forwarded its client");
             }
             if (member == this) {
-                boolean mayIgnore = candidate != null || isLeaving;
+                boolean mayIgnore = candidate != null || isLeaving || (hasPlannedMove && !relay.isServing());
                 isLeaving |= notice == RelayNotice.Kind.LEAVE;
                 mayEndSession |= notice == RelayNotice.Kind.CLOSE || (notice == null && closesSession);
                 relay.memberFrame(frame, now());
@@ -348,7 +373,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                     deliver();
                 });
             } else if (chance.percent(1)) {
-                relay.move(now());
+                planMove(null);
             }
         }
 

@@ -16,6 +16,9 @@ final class TwinClient {
     private static final long TICK_MICROS = 100_000;
     private static final int CLIENT = 81;
 
+    /** The pause of ZooKeeper's client after it has tried all its addresses. With a gateway's single address, it precedes every reconnect. */
+    private static final long ROUND_PAUSE_MICROS = 1_000_000;
+
     /** The pairs of a read and a write that are in flight while the throughput is measured. */
     private static final int MIXED_PAIRS = 4;
 
@@ -43,6 +46,12 @@ final class TwinClient {
     private final Load load;
     private final boolean viaGateway;
     private int nextMember;
+    private int failures;
+    private long nextDialMicros;
+
+    /** The member that served the first connection that was lost, if that is known. */
+    private @Nullable SimulatedServer lostAt;
+
     private @Nullable Line line;
     private long sessionId;
     private long lastZxid;
@@ -122,8 +131,14 @@ final class TwinClient {
         @Override
         public void closed() {
             world.trace(CLIENT, "twin disconnected", viaGateway ? 1 : 0, sessionId);
+            if (connected && !lostConnection) {
+                lostAt = viaGateway
+                        ? world.gateways.destination(sessionId)
+                        : members.get((nextMember - 1) % members.size());
+            }
             lostConnection |= connected;
             line = null;
+            failed();
         }
     }
 
@@ -133,7 +148,9 @@ final class TwinClient {
         if (current != null && current.connected) {
             longestSilenceMicros = Math.max(longestSilenceMicros, now - current.receivedMicros);
         }
-        if (current == null) {
+        if (now < nextDialMicros) {
+            return;
+        } else if (current == null) {
             dial(members.get(nextMember++ % members.size()));
         } else if (now - current.receivedMicros > (current.connected ? READ_TIMEOUT_MICROS : connectTimeoutMicros())) {
             current.connection.close(true);
@@ -148,9 +165,19 @@ final class TwinClient {
         }
     }
 
+    private void failed() {
+        if (++failures % addresses() == 0) {
+            nextDialMicros = world.agenda.nowMicros() + ROUND_PAUSE_MICROS;
+        }
+    }
+
+    private int addresses() {
+        return viaGateway ? 1 : members.size();
+    }
+
     /** Divides the session timeout among the addresses in the connect string. */
     private long connectTimeoutMicros() {
-        return TIMEOUT_MICROS / (viaGateway ? 1 : members.size());
+        return TIMEOUT_MICROS / addresses();
     }
 
     private void dial(SimulatedServer server) {
@@ -159,6 +186,8 @@ final class TwinClient {
             open(world.gateways.connectToGateway(world, machine, CLIENT, server));
         } else if (process != null) {
             open(GatewayScenario.connectDirectly(world, machine, CLIENT, server, process));
+        } else {
+            failed();
         }
     }
 
@@ -176,6 +205,7 @@ final class TwinClient {
             return;
         }
         current.connected = true;
+        failures = 0;
         current.send(new ClientFrame.Rewatch(
                 lastZxid,
                 List.of(),
@@ -230,6 +260,11 @@ final class TwinClient {
 
     boolean hasLostConnection() {
         return lostConnection;
+    }
+
+    /** Returns whether this client has lost its connection after a move to a member at which a direct client has lost its own. */
+    boolean wasDisconnectedWith(TwinClient direct) {
+        return lostAt != null && lostAt == direct.lostAt;
     }
 
     /** Returns whether this client has timed out, and its twin came within a margin of that. */

@@ -195,7 +195,8 @@ final class TwinScenario {
             boolean byChance = random
                     ? relayed.hasMoved()
                     : (outageOf(world.options) == Outage.SLOW_DISKS
-                            && relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX));
+                            && (relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX)
+                                    || pairs.stream().map(Twins::direct).anyMatch(relayed::wasDisconnectedWith)));
             require(byChance, relayed, "has lost its connection, unlike its twin");
             count("only gateway disconnected", true);
         }

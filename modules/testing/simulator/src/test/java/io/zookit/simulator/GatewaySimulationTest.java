@@ -47,6 +47,22 @@ class GatewaySimulationTest {
         }
     }
 
+    @Test
+    void anUnmovableSessionOutlastsTheReconnectDelayBehindAFrozenMember() {
+        ScriptedCluster cluster = new ScriptedCluster.Builder(1).start();
+        ScriptedClient client = cluster.connectThroughGateway(1);
+        client.create("/a");
+        client.pin();
+
+        cluster.pause(1, 2 * client.timeoutMillis());
+        cluster.runFor(client.timeoutMillis() * 2 / 3);
+        client.disconnect();
+        cluster.runFor(client.timeoutMillis() * 2 / 3);
+
+        assertTrue(cluster.hasSession(3, client));
+        client.connectTo(2).set("/a", "resumed");
+    }
+
     private static Map<String, Long> run(long firstSeed, int steps) {
         Map<String, Long> counts = new TreeMap<>();
         for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {

@@ -71,6 +71,21 @@ final class ScriptedClient {
         Objects.requireNonNull(gateway).moveTo(world.server(serverId));
     }
 
+    /** Makes the gateway treat the session as unmovable. */
+    void pin() {
+        Objects.requireNonNull(gateway).pin();
+    }
+
+    /** Closes the connection, but not the session. */
+    void disconnect() {
+        Objects.requireNonNull(line).connection.close(true);
+        line = null;
+    }
+
+    int timeoutMillis() {
+        return timeoutMillis;
+    }
+
     boolean hasMoved() {
         return world.gateways.hasMoved(sessionId);
     }

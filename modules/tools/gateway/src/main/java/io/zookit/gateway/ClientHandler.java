@@ -35,10 +35,15 @@ final class ClientHandler implements ByteReceiver {
     private final OutputProgress output = new OutputProgress();
     private @Nullable Upstream upstream;
     private long closedMillis = -1;
+    private long inputMillis;
     private int connectionBytes;
     private long bufferedBytes;
     private long drainingBytes;
     private long retainedBytes;
+
+    /** Whether the client has sent bytes since the last tick. */
+    private boolean hasInput;
+
     private boolean paused;
     private boolean closing;
     private boolean released;
@@ -58,6 +63,7 @@ final class ClientHandler implements ByteReceiver {
 
     @Override
     public boolean received(ByteBuffer bytes) {
+        hasInput = true;
         if (upstream == null && !closing && bytes.remaining() >= Integer.BYTES) {
             begin(bytes);
         }
@@ -66,6 +72,9 @@ final class ClientHandler implements ByteReceiver {
             updateFlow();
         }
         paused = upstream != null && (upstream.hasUnreadRequest() || !upstream.acceptsRequests(windowBytes()));
+        if (paused) {
+            resumeLinks();
+        }
         scheduleTick();
         return !paused;
     }
@@ -115,11 +124,7 @@ final class ClientHandler implements ByteReceiver {
                 proxy(false);
             } else {
                 upstream = new RelayedSession(
-                        gateway,
-                        this,
-                        forwardedClient(),
-                        gateway.options().sharesToken(connection.peer()),
-                        request.timeoutMillis());
+                        gateway, this, forwardedClient(), gateway.options().sharesToken(connection.peer()), request);
             }
         } catch (WireFormatException | CertificateEncodingException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid connect request: " + malformed.getMessage());
@@ -182,6 +187,11 @@ final class ClientHandler implements ByteReceiver {
         return connection.pendingBytes() > windowBytes();
     }
 
+    /** Returns whether to read from the member. A client whose requests are not read may be unable to read until they are. */
+    boolean takesResponses() {
+        return !isSlow() || (paused && gateway.memory().isPlentiful());
+    }
+
     boolean isStalled() {
         return !released && output.isStalled();
     }
@@ -200,10 +210,14 @@ final class ClientHandler implements ByteReceiver {
         charge();
         gateway.memory().enforceLimits();
         resumeReading();
-        if (!isSlow()) {
+        resumeLinks();
+        scheduleTick();
+    }
+
+    private void resumeLinks() {
+        if (takesResponses()) {
             links().forEach(MemberLink::resumeReading);
         }
-        scheduleTick();
     }
 
     /** Resumes reading from the client if that is allowed. */
@@ -266,10 +280,12 @@ final class ClientHandler implements ByteReceiver {
     }
 
     void tick(long now) {
+        inputMillis = hasInput ? now : inputMillis;
+        hasInput = false;
         if (upstream != null) {
             boolean isHeld = paused || upstream.hasHeldRequests();
             boolean hasRead = output.sample(connection.pendingBytes(), isSlow(), isHeld, now) && !isGone();
-            if (output.isStalled() && output.stuckMillis(now) > upstream.sessionTimeoutMillis()) {
+            if (isStuck(upstream.sessionTimeoutMillis(), now)) {
                 // The member's close would not be noticed, because its link is not read.
                 close(GatewayMetrics.SLOW_CLIENT, "it has read none of its responses for a session timeout");
             } else {
@@ -279,6 +295,13 @@ final class ClientHandler implements ByteReceiver {
             close(CloseCause.PROTOCOL_ERROR, "it sent no connect request in time");
         }
         updateFlow();
+    }
+
+    /** A client that does not read, but still sends pings, stays connected until others need the memory. */
+    private boolean isStuck(int timeoutMillis, long now) {
+        return output.isStalled()
+                && output.stuckMillis(now) > timeoutMillis
+                && (now - inputMillis > timeoutMillis || gateway.memory().isLow());
     }
 
     boolean rebalance() {
@@ -324,6 +347,9 @@ final class ClientHandler implements ByteReceiver {
     @Override
     public void closed() {
         closedMillis = gateway.nowMillis();
+        if (upstream != null) {
+            upstream.clientClosed();
+        }
         if (finish(closedMillis)) {
             gateway.closed(this);
         }
@@ -336,6 +362,7 @@ final class ClientHandler implements ByteReceiver {
      */
     boolean finish(long now) {
         if (closedMillis < 0
+                || (upstream != null && upstream.isRenewing())
                 || (upstream != null && upstream.hasHeldRequests() && now - closedMillis < LINGER_MILLIS)) {
             return false;
         }

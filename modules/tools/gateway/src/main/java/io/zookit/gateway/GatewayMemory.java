@@ -102,6 +102,11 @@ final class GatewayMemory {
         return bufferedBytes > (bytesMax - retainedBytes) / 2;
     }
 
+    /** Returns whether a connection may exceed its window, because memory is far from {@linkplain #isLow low}. */
+    boolean isPlentiful() {
+        return bufferedBytes < (bytesMax - retainedBytes) / 8 * 3;
+    }
+
     void enforceLimits() {
         if (enforcing || (bytes() <= bytesMax && retainedBytes <= Math.max(retainedBytesMax, nextReleaseBytes))) {
             return;

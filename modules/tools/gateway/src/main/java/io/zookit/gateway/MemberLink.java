@@ -3,7 +3,6 @@ package io.zookit.gateway;
 import io.zookit.client.SecureSockets;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
-import io.zookit.spi.transport.Transport;
 import io.zookit.wire.Endpoint;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
@@ -16,24 +15,53 @@ final class MemberLink implements ByteReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(MemberLink.class);
 
     private final MemberTable.Member member;
+    private final Gateway gateway;
     private final GatewayMemory memory;
     private final ClientHandler client;
     private @Nullable Upstream upstream;
     private @Nullable Connection connection;
     private boolean paused;
 
-    MemberLink(MemberTable.Member member, GatewayMemory memory, ClientHandler client, Upstream upstream) {
+    /** Present with TLS, until the member's first response. */
+    private HandshakeQueue.@Nullable Entry handshake;
+
+    /** When the attempt started, or -1 while it is queued. */
+    private long startMillis = -1;
+
+    MemberLink(MemberTable.Member member, Gateway gateway, ClientHandler client, Upstream upstream) {
         this.member = member;
-        this.memory = memory;
+        this.gateway = gateway;
+        this.memory = gateway.memory();
         this.client = client;
         this.upstream = upstream;
         member.addConnections(1);
     }
 
-    void connect(Transport transport, @Nullable SecureSockets tls) {
+    /** @param expiryMillis when the session may expire, which orders the TLS handshakes */
+    void connect(long expiryMillis) {
+        if (gateway.options().memberTls() == null) {
+            start();
+        } else {
+            handshake = member.handshakes().add(expiryMillis, this::start, gateway.transport());
+        }
+    }
+
+    /** Returns whether the attempt waits for other TLS handshakes. */
+    boolean isQueued() {
+        return startMillis < 0;
+    }
+
+    /** Returns the time from which the attempt's timeout counts. A queued attempt times out only if the member completes no other one. */
+    long queuedUntilMillis() {
+        return isQueued() ? member.handshakes().completedMillis() : startMillis;
+    }
+
+    private void start() {
+        startMillis = gateway.nowMillis();
+        SecureSockets tls = gateway.options().memberTls();
         Endpoint endpoint = member.report().endpoint();
         SSLEngine engine = tls == null ? null : tls.engine(endpoint.host(), endpoint.port());
-        transport.connect(member.report().address(), engine, this::opened, failure -> {
+        gateway.transport().connect(member.report().address(), engine, this::opened, failure -> {
             LOG.debug("Cannot connect to {}: {}", endpoint, failure.toString());
             closed();
         });
@@ -74,6 +102,10 @@ final class MemberLink implements ByteReceiver {
 
     @Override
     public boolean received(ByteBuffer bytes) {
+        if (handshake != null) {
+            handshake.complete(gateway.nowMillis());
+            handshake = null;
+        }
         if (upstream != null
                 && bytes.remaining() > ClientHandler.LOW_MEMORY_WINDOW_BYTES
                 && memory.isOutputFull()
@@ -87,7 +119,7 @@ final class MemberLink implements ByteReceiver {
             upstream.fromMember(this, bytes);
             client.updateFlow();
         }
-        paused = upstream != null && client.isSlow() && upstream.pauseReading(this);
+        paused = upstream != null && !client.takesResponses() && upstream.pauseReading(this);
         return !paused;
     }
 
@@ -116,6 +148,10 @@ final class MemberLink implements ByteReceiver {
 
     /** @param flush whether pending output is still written */
     void close(boolean flush) {
+        if (handshake != null) {
+            handshake.end();
+            handshake = null;
+        }
         if (upstream != null) {
             upstream = null;
             member.addConnections(-1);

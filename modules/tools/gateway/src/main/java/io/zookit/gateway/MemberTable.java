@@ -25,6 +25,7 @@ final class MemberTable {
 
     /** One member. */
     static final class Member {
+        private final HandshakeQueue handshakes = new HandshakeQueue();
         private MemberMonitor.Report report;
         private int goodReports;
         private long avoidUntilMillis = Long.MIN_VALUE;
@@ -37,6 +38,10 @@ final class MemberTable {
 
         MemberMonitor.Report report() {
             return report;
+        }
+
+        HandshakeQueue handshakes() {
+            return handshakes;
         }
 
         int connections() {
@@ -113,6 +118,7 @@ final class MemberTable {
                 .min(Comparator.<Member>comparingLong(member -> Math.max(now, member.avoidUntilMillis))
                         .thenComparing(member -> !member.report.serving())
                         .thenComparing(member -> member.isSuspected(now))
+                        .thenComparing(member -> member.report.diskFull())
                         .thenComparing(member -> member != home(number))
                         .thenComparingInt(Member::connections)
                         // Spread the sessions of many small gateways.
@@ -130,6 +136,13 @@ final class MemberTable {
                                 && home(number).goodReports >= 2
                                 && !home(number).report.diskFull()
                                 && !home(number).isSuspected(now)));
+    }
+
+    /** Returns the member for a session that {@link #shouldLeave}, or empty if the move would have to wait for other handshakes. */
+    Optional<Member> destination(int number, Member current, long now) {
+        boolean removed = !members.contains(current);
+        return choose(number, false, member -> removed || member == home(number), now)
+                .filter(member -> !member.handshakes.isFull());
     }
 
     private Member home(int number) {

@@ -24,11 +24,11 @@ final class PlainProxy implements Upstream {
         this.client = client;
         this.command = command;
         this.startMillis = gateway.nowMillis();
-        this.link = new MemberLink(member, gateway.memory(), client, this);
+        this.link = new MemberLink(member, gateway, client, this);
     }
 
     void connect() {
-        link.connect(gateway.transport(), gateway.options().memberTls());
+        link.connect(deadlineMillis());
     }
 
     @Override

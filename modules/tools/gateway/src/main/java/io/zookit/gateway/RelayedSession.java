@@ -6,6 +6,7 @@ import io.zookit.relay.CloseCause;
 import io.zookit.relay.MoveCause;
 import io.zookit.relay.RelayEffects;
 import io.zookit.relay.SessionRelay;
+import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.RelayConnect;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -24,6 +25,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     /** The position of the opcode in a request, after its length and xid. */
     private static final int OPCODE_OFFSET = 8;
+
+    // The delay before a rebalancing that has failed is repeated. It doubles each time.
+    private static final int REBALANCE_DELAY_MILLIS_MIN = 5_000;
+    private static final int REBALANCE_DELAY_MILLIS_MAX = 600_000;
 
     private final Gateway gateway;
     private final ClientHandler client;
@@ -45,6 +50,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     /** Whether to move to another member after the client's next request. */
     private boolean leaves;
 
+    private long nextRebalanceMillis;
+    private int rebalanceDelayMillis = REBALANCE_DELAY_MILLIS_MIN;
+
+    /** About when a member last renewed the session. */
+    private long renewedMillis;
+
     /** The rest of a response that is passed on as it arrives. */
     private long streamedBytes;
 
@@ -57,7 +68,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             ClientHandler client,
             RelayConnect.@Nullable ForwardedClient forwarded,
             boolean sharesToken,
-            int timeoutMillis) {
+            ConnectRequest request) {
+        int timeoutMillis = request.timeoutMillis();
+        // A client that reconnects may have waited for its read timeout.
+        this.renewedMillis = gateway.nowMillis() - (request.sessionId() == 0 ? 0 : timeoutMillis * 2L / 3);
         this.share = gateway.memory().newShare(client::resumeReading);
         this.gateway = gateway;
         this.client = client;
@@ -86,6 +100,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     public void fromClient(ByteBuffer bytes) {
         long now = gateway.nowMillis();
         int start = bytes.position();
+        renewedMillis = relay.isServing() && candidate == null ? now : renewedMillis;
         unreadLength = -1;
         byte[] current = sharesToken ? gateway.token() : null;
         if (current != null && current != token) {
@@ -111,12 +126,19 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (bytes.position() == start && partialBytes > 0 && bytes.remaining() > partialBytes) {
             relay.clientActive(now);
         } else if (bytes.position() > start && leaves) {
-            leaves = false;
-            if (shouldLeave(now)) {
-                relay.move(now);
+            leaves = shouldLeave(now);
+            if (leaves) {
+                gateway.members().destination(number, link().member(), now).ifPresent(target -> leave(target, now));
             }
         }
         partialBytes = bytes.remaining();
+    }
+
+    private void leave(Member target, long now) {
+        leaves = false;
+        nextRebalanceMillis = now + rebalanceDelayMillis;
+        rebalanceDelayMillis = Math.min(REBALANCE_DELAY_MILLIS_MAX, 2 * rebalanceDelayMillis);
+        relay.move(target, now);
     }
 
     /** Members accept a multiRead of ClickHouse above jute.maxbuffer. */
@@ -254,6 +276,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (clientHasRead) {
             relay.clientActive(gateway.nowMillis());
         }
+        if (candidate != null) {
+            relay.candidateQueued(candidate.queuedUntilMillis());
+        }
         if (relay.deadlineMillis() <= dueMillis) {
             relay.tick(gateway.nowMillis());
         }
@@ -268,7 +293,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     }
 
     private boolean shouldLeave(long now) {
-        return relay.isMovable() && !client.isSlow() && gateway.members().shouldLeave(number, link().member(), now);
+        return now >= nextRebalanceMillis
+                && relay.isMovable()
+                && !client.isSlow()
+                && gateway.members().shouldLeave(number, link().member(), now);
     }
 
     @Override
@@ -282,6 +310,19 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public boolean hasUnreadRequest() {
         return unreadLength >= 0;
+    }
+
+    /** A renewal that had to queue would only delay the handshake of the client's own reconnect. */
+    @Override
+    public void clientClosed() {
+        if (candidate == null || !candidate.isQueued()) {
+            relay.clientClosed(gateway.nowMillis());
+        }
+    }
+
+    @Override
+    public boolean isRenewing() {
+        return relay.isRenewing();
     }
 
     @Override
@@ -356,12 +397,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         Member member = gateway.members()
                 .choose(number, false, eligible, gateway.nowMillis())
                 .orElse(null);
-        if (member == null || client.isGone()) {
+        if (member == null || (client.isGone() && !relay.isRenewing())) {
             return null;
         }
-        MemberLink next = new MemberLink(member, gateway.memory(), client, this);
+        MemberLink next = new MemberLink(member, gateway, client, this);
         links(link, next);
-        next.connect(gateway.transport(), gateway.options().memberTls());
+        next.connect(renewedMillis + relay.timeoutMillis());
         return member;
     }
 
@@ -393,6 +434,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void moved(MoveCause cause, long pauseMillis) {
+        if (cause != MoveCause.REQUESTED) {
+            nextRebalanceMillis = 0;
+            rebalanceDelayMillis = REBALANCE_DELAY_MILLIS_MIN;
+        }
         gateway.metrics().moved(cause, pauseMillis);
         LOG.info(
                 "Moved session 0x{} to {} in {} ms: {}",

@@ -43,6 +43,14 @@ interface Upstream {
         return false;
     }
 
+    /** Signals that the client has disconnected. */
+    default void clientClosed() {}
+
+    /** Returns whether the session of a client that has disconnected is being renewed. */
+    default boolean isRenewing() {
+        return false;
+    }
+
     /** Releases the memory of a closed connection. */
     default void closed() {}
 

@@ -91,6 +91,13 @@ final class GatewayFixture implements Transport {
     Session openSession() {
         Peer client = connect();
         Peer member = links.get(links.size() - 1);
+        respond(member);
+        return new Session(client, member);
+    }
+
+    /** Makes a member accept the session of a link. */
+    void respond(Peer member) {
+        member.frozen = false;
         member.write(frame(writer -> {
             writer.writeInt(0);
             writer.writeInt(TIMEOUT_MILLIS);
@@ -99,7 +106,6 @@ final class GatewayFixture implements Transport {
         }));
         member.write(heartbeat());
         member.xids.clear();
-        return new Session(client, member);
     }
 
     /** Lets time pass. The members send heartbeats meanwhile. */
@@ -107,7 +113,7 @@ final class GatewayFixture implements Transport {
         for (long end = now + millis; now < end; ) {
             now += Ticker.INTERVAL_MILLIS;
             if (now % 250 == 0) {
-                List.copyOf(links).forEach(link -> link.write(heartbeat()));
+                List.copyOf(links).stream().filter(link -> !link.frozen).forEach(link -> link.write(heartbeat()));
             }
             if (now >= timerMillis) {
                 timerMillis = Long.MAX_VALUE;
@@ -123,6 +129,12 @@ final class GatewayFixture implements Transport {
                 .putInt(xid)
                 .putInt(operation.code())
                 .array();
+    }
+
+    static byte[] refusal() {
+        JuteWriter writer = new JuteWriter(64);
+        new RelayNotice(RelayNotice.Kind.LEAVE, 0, RelayNotice.PERMANENT, new byte[0]).write(writer);
+        return writer.toByteArray();
     }
 
     static byte[] ping() {
@@ -169,6 +181,7 @@ final class GatewayFixture implements Transport {
             Function<Connection, ByteReceiver> opened,
             Consumer<Throwable> failed) {
         Peer link = new Peer(address.getPort());
+        link.frozen = tls != null;
         links.add(link);
         execute(() -> link.receiver = opened.apply(link));
     }
@@ -189,6 +202,10 @@ final class GatewayFixture implements Transport {
         ByteReceiver receiver;
         InetSocketAddress remote = loopback(0);
         String lastSent = "";
+
+        /** Whether a member sends no heartbeats, as during a TLS handshake. */
+        boolean frozen;
+
         boolean reads = true;
         long pendingBytes;
         boolean closed;
@@ -207,6 +224,13 @@ final class GatewayFixture implements Transport {
         void write(byte[] bytes) {
             unread.add(bytes);
             deliver();
+            runTasks();
+        }
+
+        /** Closes the connection from this side. */
+        void disconnect() {
+            closed = true;
+            receiver.closed();
             runTasks();
         }
 

@@ -135,4 +135,41 @@ class SlowGatewayClientsTest {
 
         assertEquals(2, fixture.links.size());
     }
+
+    @Test
+    void aClientThatOnlyPingsStaysConnectedUntilMemoryIsLow() {
+        Session slow = fixture.openSession();
+        slow.client().pendingBytes = 2 * MEGABYTE;
+        for (int i = 0; i < 10; i++) {
+            slow.client().write(ping());
+            fixture.pass(TIMEOUT_MILLIS / 3);
+        }
+        assertFalse(slow.client().closed);
+
+        fixture.openSession().member().pendingBytes = 20 * MEGABYTE;
+        fixture.pass(100);
+        assertTrue(slow.client().closed);
+    }
+
+    @Test
+    void theWindowDoesNotBlockAClientThatIsStillSending() {
+        Session session = behindInReading();
+        for (int xid = 3; xid < WRITES; xid++) {
+            session.member().write(response(xid, 0));
+        }
+        assertTrue(session.member().xids.contains(WRITES - 1));
+    }
+
+    @Test
+    void aRefusedRebalancingIsRepeatedAtGrowingIntervals() {
+        Session session = fixture.openSession();
+        for (int seconds = 0; seconds < 60; seconds++) {
+            fixture.report(2);
+            session.client().write(ping());
+            fixture.links.get(fixture.links.size() - 1).write(GatewayFixture.refusal());
+            fixture.pass(1_000);
+        }
+        assertEquals(1 + 4, fixture.links.size(), "after 0, 5, 15 and 35 s");
+        assertFalse(session.client().closed || session.member().closed);
+    }
 }

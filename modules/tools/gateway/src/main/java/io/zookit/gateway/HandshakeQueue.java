@@ -1,0 +1,78 @@
+package io.zookit.gateway;
+
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+
+/**
+ * Limits the concurrent TLS handshakes with one member. If all sessions of a failed member started theirs at once, none would finish in time. The
+ * session that expires first is next. Not thread-safe; used only on the event loop.
+ */
+final class HandshakeQueue {
+    static final int CONCURRENT_MAX = 8;
+
+    private final NavigableSet<Entry> waiting = new TreeSet<>(
+            Comparator.<Entry>comparingLong(entry -> entry.expiryMillis).thenComparingLong(entry -> entry.number));
+    private int running;
+    private long nextNumber;
+    private long completedMillis;
+
+    /** One handshake, which waits or runs until {@link #end}. */
+    final class Entry {
+        private final long number = nextNumber++;
+        private final long expiryMillis;
+        private final Runnable start;
+        private final Executor loop;
+
+        private Entry(long expiryMillis, Runnable start, Executor loop) {
+            this.expiryMillis = expiryMillis;
+            this.start = start;
+            this.loop = loop;
+        }
+
+        /** Ends a handshake after which the member has responded. */
+        void complete(long now) {
+            completedMillis = now;
+            end();
+        }
+
+        /** Ends or cancels the handshake. Call once. */
+        void end() {
+            if (!waiting.remove(this)) {
+                running--;
+                loop.execute(HandshakeQueue.this::startNext);
+            }
+        }
+    }
+
+    /**
+     * Adds a handshake.
+     *
+     * @param start opens the connection. It runs in a later task of the loop, so attempts that time out together do not start one another
+     */
+    Entry add(long expiryMillis, Runnable start, Executor loop) {
+        Entry entry = new Entry(expiryMillis, start, loop);
+        waiting.add(entry);
+        loop.execute(this::startNext);
+        return entry;
+    }
+
+    private void startNext() {
+        Entry next = running < CONCURRENT_MAX ? waiting.pollFirst() : null;
+        if (next != null) {
+            running++;
+            next.start.run();
+        }
+    }
+
+    /** Returns whether another handshake would have to wait. */
+    boolean isFull() {
+        return running + waiting.size() >= CONCURRENT_MAX;
+    }
+
+    /** Returns when a handshake last completed, or 0. */
+    long completedMillis() {
+        return completedMillis;
+    }
+}

@@ -1,0 +1,124 @@
+package io.zookit.gateway;
+
+import static io.zookit.gateway.HandshakeQueue.CONCURRENT_MAX;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.gateway.GatewayFixture.Peer;
+import io.zookit.gateway.GatewayFixture.Session;
+import io.zookit.wire.Xid;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A member with many sessions fails, and the gateway uses TLS. */
+@Tag("slow")
+class MemberFailureTest {
+    private static final int SESSIONS = 5 * CONCURRENT_MAX;
+
+    private GatewayFixture fixture;
+    private List<Session> sessions;
+
+    @BeforeEach
+    void openSessions(@TempDir Path directory) throws IOException {
+        Path config = Files.writeString(directory.resolve("gateway.cfg"), "zookeeper.client.secure=true");
+        fixture = new GatewayFixture(128 << 20, "--config=" + config);
+        sessions = Stream.generate(fixture::openSession).limit(SESSIONS).toList();
+        fixture.report(1, 2);
+    }
+
+    private List<Peer> handshakes(int member) {
+        return fixture.links.stream()
+                .filter(link -> link.port == member && link.frozen && !link.closed)
+                .toList();
+    }
+
+    private void complete(Peer link) {
+        fixture.respond(link);
+        link.write(GatewayFixture.response(Xid.RELAY_RESUME, 0));
+    }
+
+    private void assertAllMoved() {
+        for (Session session : sessions) {
+            assertFalse(session.client().closed);
+            session.client().write(GatewayFixture.ping());
+        }
+        assertEquals(
+                SESSIONS,
+                fixture.links.stream()
+                        .filter(link -> link.xids.contains(Xid.PING))
+                        .count());
+    }
+
+    @Test
+    void handshakesAreBoundedAndNoneIsRepeated() {
+        sessions.forEach(session -> session.member().disconnect());
+        for (int round = 0; round < SESSIONS / CONCURRENT_MAX; round++) {
+            fixture.pass(700);
+            assertEquals(CONCURRENT_MAX, handshakes(2).size());
+            handshakes(2).forEach(this::complete);
+        }
+        assertEquals(2 * SESSIONS, fixture.links.size());
+        assertAllMoved();
+    }
+
+    @Test
+    void queuedSessionsLeaveAFrozenMemberTogether() {
+        sessions.forEach(session -> session.member().disconnect());
+        fixture.pass(1_100);
+        while (!handshakes(1).isEmpty()) {
+            handshakes(1).forEach(this::complete);
+        }
+        assertAllMoved();
+    }
+
+    @Test
+    void theSessionThatExpiresFirstIsNext() {
+        fixture.pass(500);
+        Session idle = sessions.get(SESSIONS - 1);
+        sessions.subList(0, SESSIONS - 1).forEach(session -> session.client().write(GatewayFixture.ping()));
+        sessions.forEach(session -> session.member().disconnect());
+
+        complete(handshakes(2).get(0));
+        Peer next = handshakes(2).get(CONCURRENT_MAX - 1);
+        complete(next);
+
+        idle.client().write(GatewayFixture.ping());
+        assertEquals(List.of(Xid.PING), next.xids);
+    }
+
+    @Test
+    void rebalancingHoldsNoRequestBehindOtherHandshakes() {
+        fixture.report(2);
+        sessions.forEach(session -> session.client().write(GatewayFixture.ping()));
+        assertEquals(CONCURRENT_MAX, handshakes(2).size());
+
+        Session last = sessions.get(SESSIONS - 1);
+        last.client().write(GatewayFixture.ping());
+        assertEquals(List.of(Xid.PING, Xid.PING), last.member().xids);
+    }
+
+    @Test
+    void aSessionIsRenewedAfterItsClientHasGivenUp() {
+        Session session = sessions.get(0);
+        ((ClientHandler) session.client().receiver).releaseRetained();
+        session.member().frozen = true;
+        session.client().write(GatewayFixture.ping());
+        fixture.pass(GatewayFixture.TIMEOUT_MILLIS / 3);
+        assertEquals(List.of(), handshakes(2));
+
+        session.client().disconnect();
+        fixture.pass(100);
+        Peer renewal = handshakes(2).get(0);
+        fixture.respond(renewal);
+
+        assertTrue(renewal.closed && session.member().closed);
+    }
+}
