@@ -1,7 +1,6 @@
 package io.zookit.assembly.ensemble;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,13 +9,8 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Running;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
@@ -53,45 +47,18 @@ class CopiedEnsembleIT {
         }
     }
 
-    private static String members(int exitCode, Member member, String... options) throws Exception {
-        List<String> command = new ArrayList<>();
-        command.add(DISTRIBUTION.directory().resolve("bin/zkTool.sh").toString());
-        command.add("members");
-        command.addAll(List.of(options));
-        command.add(member.configuration().toString());
-        try (Running tool = Running.start(member.data(), Map.of(), command)) {
-            assertEquals(exitCode, tool.exitCode(), tool.text());
-            return tool.text();
-        }
-    }
-
     @Test
-    void copiesAreRefusedUntilTheyAreGivenTheNewMembers() throws Exception {
+    void copiesUseTheirNewLinesWhileTheOriginalRuns() throws Exception {
         try (Ensemble old = ensemble("old").startAll();
                 Ensemble copies = ensemble("copies").at("127.0.0.2")) {
             reconfigureAndEnd(old);
             for (Member copy : copies.members()) {
                 Distribution.copy(old.member(copy.id()).data(), copy.data());
-                copies.start(copy.id());
-                List<String> written = Files.readAllLines(copy.configuration());
-                assertEquals(2, copy.process().exitCode(), copy.text());
-                assertTrue(copy.text().contains("zkTool.sh stored-membership --replace"), copy.text());
-                assertEquals(written, Files.readAllLines(copy.configuration()));
-                assertEquals(
-                        List.of("data", "logs", "zoo.cfg"),
-                        Distribution.list(copy.configuration().getParent()).stream()
-                                .map(file -> file.getFileName().toString())
-                                .toList());
+                old.member(copy.id()).startAgain();
             }
+            old.awaitAll();
+            copies.startAll();
 
-            for (Member copy : copies.members()) {
-                String before = members(1, copy);
-                assertTrue(before.contains("server.3=127.0.0.1:") && before.contains(":observer"), before);
-                members(0, copy, "--replace");
-                members(0, copy);
-                copy.startAgain();
-            }
-            copies.awaitAll();
             try (Client client = copies.client()) {
                 assertArrayEquals(VALUE, client.zk().getData("/kept", false, null));
                 client.zk().create("/new", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

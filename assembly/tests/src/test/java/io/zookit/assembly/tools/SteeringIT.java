@@ -2,11 +2,13 @@ package io.zookit.assembly.tools;
 
 import static io.zookit.assembly.fixture.ToolRun.column;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Ledger;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
@@ -112,6 +114,29 @@ class SteeringIT {
             tool("drain", "--undo", servers, id).expect(0, "accepts clients again");
             ledger.stop(ensemble);
             ensemble.assertHolds(ledger, "after draining");
+        }
+    }
+
+    @Test
+    void aSecondVoterJoinsWithACertificateForItsOwnHost() throws Exception {
+        Keys keys = new Keys(directory.resolve("keys"));
+        try (Ensemble ensemble = ensemble(2)
+                .atSeparateAddresses()
+                .with("reconfigEnabled=true", "standaloneEnabled=false", "sslQuorum=true")) {
+            Member first = ensemble.member(1);
+            List<String> lines = new ArrayList<>(ensemble.lines(first));
+            String second = "server.2=127.0.0.2:%d:%d;127.0.0.1:%d"
+                    .formatted(
+                            ensemble.member(2).quorumPort(),
+                            ensemble.member(2).electionPort(),
+                            ensemble.member(2).clientPort());
+            lines.removeIf(line -> line.startsWith("server.2"));
+            lines.addAll(List.of(keys.linesForMembers(keys.issueFor("first", "127.0.0.1"))));
+            first.start(lines);
+            ensemble.awaitServes(1);
+            ensemble.start(2, keys.linesForMembers(keys.issueFor("second", "127.0.0.2")));
+            tool("member", "add", first.connectString(), second).expect(0, "weight 0", "2 of 2 voters are serving");
+            assertFalse(first.word("conf").contains("group."), () -> first.word("conf"));
         }
     }
 

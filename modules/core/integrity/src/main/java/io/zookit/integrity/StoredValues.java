@@ -223,7 +223,16 @@ public final class StoredValues {
 
     /** Returns the newer of the two copies of the membership, or an empty string. */
     public String membership() {
-        return text(version(MEMBERSHIP_COPY) > version(MEMBERSHIP) ? MEMBERSHIP_COPY : MEMBERSHIP);
+        int order = Long.compare(version(MEMBERSHIP_COPY), version(MEMBERSHIP));
+        boolean copyIsNewer = order == 0 ? undecidedVersion(MEMBERSHIP_COPY) > undecidedVersion(MEMBERSHIP) : order > 0;
+        return text(copyIsNewer ? MEMBERSHIP_COPY : MEMBERSHIP);
+    }
+
+    private long undecidedVersion(String name) {
+        return KnownMemberships.parseStored(text(name)).undecided().stream()
+                .mapToLong(MembershipText::version)
+                .max()
+                .orElse(0);
     }
 
     private long version(String name) {

@@ -49,9 +49,9 @@ final class EnsembleMemberFacts {
     }
 
     /** Adds the membership, the other members' addresses and the elections to a status. */
-    void describe(MemberStatus.Builder status) {
+    void describe(long serverId, MemberStatus.Builder status) {
         status.config(Objects.requireNonNullElse(membership(), "")).elections(member.elections.recent());
-        StatusAttributes.describe(member.attributes.reports(), member.role, status);
+        StatusAttributes.describe(serverId, member.attributes.reports(), member.role, status);
         status.set(MemberStatus.Field.DIFFERING_SETTINGS, member.sharedSettings.differences());
         member.voters.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
         DigestReports.majorityAgainstLeader(member.attributes.reports())

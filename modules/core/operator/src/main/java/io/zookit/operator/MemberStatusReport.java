@@ -78,7 +78,7 @@ final class MemberStatusReport {
         if (ensemble != null) {
             status.set(Field.DIGEST, digest(facts, ensemble.digests()))
                     .set(Field.UNCONFIRMED, facts.core().parts.repair().isUnconfirmed() ? true : null);
-            ensemble.describe(status);
+            ensemble.describe(facts.core().options.machine().serverId(), status);
         }
     }
 

@@ -2,8 +2,11 @@ package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipDifferences;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.membership.Membership;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +24,8 @@ final class ActiveMembers {
     private final StoredMembership stored;
     private final MembershipListener listener;
     private Membership known;
+    /** Written by the log thread. */
+    private volatile boolean editIsUnapplied;
 
     /**
      * Creates the holder.
@@ -48,6 +53,13 @@ final class ActiveMembers {
      */
     void begin() {
         if (known.version() != 0 && !known.equals(settings.configured())) {
+            List<String> differences = differencesFrom(known);
+            if (!differences.isEmpty()) {
+                LOG.warn(
+                        "Using the stored membership (version {}), which is newer than the configured lines: {}. Update the lines from zkCli.sh config, or change the membership with zkTool.sh member",
+                        Long.toHexString(known.version()),
+                        String.join("; ", differences));
+            }
             listener.stored(known);
             moveClients(settings.configured(), known);
         }
@@ -71,7 +83,29 @@ final class ActiveMembers {
 
     /** Saves the memberships after all earlier storage operations. */
     void save(KnownMemberships memberships, Membership active) {
-        bridge.store(() -> stored.save(memberships, active));
+        bridge.store(() -> {
+            stored.save(memberships, active);
+            List<String> differences = stored.overridesEdit() ? differencesFrom(active) : List.of();
+            if (!differences.isEmpty() && !editIsUnapplied) {
+                LOG.warn(
+                        "This server's lines do not apply, because other members use another membership: {}. {}",
+                        String.join("; ", differences),
+                        MembershipRules.EDIT_REMEDY);
+            }
+            editIsUnapplied = !differences.isEmpty();
+        });
+    }
+
+    /** Returns whether this server runs with another membership than its edited lines. */
+    boolean isEditUnapplied() {
+        return editIsUnapplied;
+    }
+
+    private List<String> differencesFrom(Membership active) {
+        return settings.zab().observerLimits().shadow()
+                ? List.of()
+                : MembershipDifferences.forServer(
+                        settings.zab().serverId(), settings.configured().toText(), active.toText());
     }
 
     /**

@@ -13,6 +13,7 @@ import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.Fork;
 import io.zookit.wire.MemberState;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.LearnerCounts;
@@ -22,6 +23,7 @@ import io.zookit.zab.storage.EmptyVote;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,6 +47,10 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     private long cycleMillis;
 
     private boolean outageShared;
+    /** The attributes of the replica. */
+    private Map<String, String> attributes = Map.of();
+
+    private boolean editUnapplied;
 
     /** The components that exist once the member has started. */
     private record Running(
@@ -109,7 +115,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                 parts().random().nextLong(),
                 bridge,
                 dispatcher);
-        node.publishAttributes(MemberState.validate(replica.initialAttributes()));
+        publish(node, replica.initialAttributes());
         node.storedMemberships(recovered.known());
         Fork fork = history.fork(node.lastZxid());
         node.storedFork(fork == Fork.CONFLICT && parts().missingData().isExpected() ? Fork.STANDALONE : fork);
@@ -198,10 +204,19 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                 outageShared = !outageShared;
                 now.replica().outageShared(outageShared);
             }
+            if (editUnapplied != now.members().isEditUnapplied()) {
+                editUnapplied = !editUnapplied;
+                publish(now.node(), attributes);
+            }
             status.update(now.node());
             now.times().checkPhase(now.node(), cycleMillis);
             quorumLoss
-                    .at(cycleMillis, now.node().phase(), now.node().membership(), now.node()::votersSilentSince)
+                    .at(
+                            cycleMillis,
+                            now.node().phase(),
+                            now.node().membership(),
+                            now.node().formerMemberships(),
+                            now.node()::votersSilentSince)
                     .ifPresent(warning -> LOG.warn("{}", warning));
         }
     }
@@ -333,7 +348,16 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     @Override
     public void publishAttributes(Map<String, String> attributes) {
         SortedMap<String, String> validated = MemberState.validate(attributes);
-        submit(node -> node.publishAttributes(validated));
+        submit(node -> publish(node, validated));
+    }
+
+    private void publish(ZabNode node, Map<String, String> ofReplica) {
+        attributes = ofReplica;
+        Map<String, String> all = new TreeMap<>(ofReplica);
+        if (editUnapplied) {
+            all.put(MembershipRules.UNAPPLIED_ATTRIBUTE, "true");
+        }
+        node.publishAttributes(MemberState.validate(all));
     }
 
     @Override

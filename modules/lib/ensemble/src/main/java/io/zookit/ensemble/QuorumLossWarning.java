@@ -1,5 +1,7 @@
 package io.zookit.ensemble;
 
+import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.membership.Membership;
@@ -33,7 +35,12 @@ final class QuorumLossWarning {
      *
      * @param silentSince returns the other voters that have sent no vote since a time
      */
-    Optional<String> at(long nowMillis, Phase phase, Membership members, LongFunction<Set<Long>> silentSince) {
+    Optional<String> at(
+            long nowMillis,
+            Phase phase,
+            Membership members,
+            KnownMemberships known,
+            LongFunction<Set<Long>> silentSince) {
         if (phase == Phase.BROADCAST) {
             sinceMillis = SERVING;
             return Optional.empty();
@@ -52,17 +59,27 @@ final class QuorumLossWarning {
                     "This shadow has had no leader for " + (nowMillis - sinceMillis) / 1_000
                             + " s. Unless it is pausing, check its credentials and its access to the election and quorum ports");
         }
-        return Optional.of(text(nowMillis - sinceMillis, members, silentSince.apply(nowMillis - SILENCE_MILLIS)));
+        return Optional.of(
+                text(nowMillis - sinceMillis, members, known, silentSince.apply(nowMillis - SILENCE_MILLIS)));
     }
 
-    private static String text(long millis, Membership members, Set<Long> silent) {
+    private static String text(long millis, Membership members, KnownMemberships known, Set<Long> silent) {
         String event = "No quorum for " + millis / 1_000 + " s, so this server cannot process writes: ";
+        Optional<String> impossible = MembershipRules.missingQuorum(members.toText(), known);
+        if (impossible.isPresent()) {
+            return event + impossible.get();
+        }
         if (silent.isEmpty()) {
             return event + "all voters respond, but this server has not joined a leader. Check the earlier messages in"
                     + " the log of each voter";
         }
         return event + "missing " + silent.stream().map(id -> name(id, members)).collect(Collectors.joining(", "))
                 + " of the voters " + members.voters()
+                + known.all().stream()
+                        .filter(former -> !former.hasQuorumOf(members.toText()))
+                        .map(former -> ". The edited lines also need a quorum of " + former.voters())
+                        .distinct()
+                        .collect(Collectors.joining())
                 + ". Start the missing servers, or restore the network; see \"Quorum lost\" in docs/runbook.md";
     }
 

@@ -233,6 +233,15 @@ public final class StoredMembership {
         write(known.withCommitted(committed.toText(), 0));
     }
 
+    /** Returns whether the stored membership overrides lines that would apply after a full restart. Called on the log thread. */
+    boolean overridesEdit() {
+        MembershipText committed = known.committed();
+        return committed != null
+                && committed.version() != 0
+                && committed.servers().containsKey(settings.zab().serverId())
+                && source(committed) == MembershipRules.Source.PROVISIONAL_LINES;
+    }
+
     /** Returns whether a membership is the stored one. Called on the log thread. */
     boolean isCommitted(Membership members) {
         MembershipText committed = known.committed();

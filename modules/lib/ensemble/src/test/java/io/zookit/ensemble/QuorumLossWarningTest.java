@@ -3,6 +3,7 @@ package io.zookit.ensemble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.KnownMemberships;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class QuorumLossWarningTest {
     private static final Membership MEMBERS = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=[::1]:1:2");
 
+    private KnownMemberships known = KnownMemberships.NONE;
     private final QuorumLossWarning warning = new QuorumLossWarning(false);
     private final Set<Long> silent = new TreeSet<>(List.of(2L, 3L));
 
@@ -42,6 +44,16 @@ class QuorumLossWarningTest {
         assertTrue(at(10, Phase.ELECTION).orElseThrow().contains("all voters respond"));
     }
 
+    @Test
+    void namesTheQuorumThatAnEditNeeds() {
+        at(0, Phase.ELECTION);
+        known = KnownMemberships.of(Membership.parse("server.2=b:1:2").toText());
+        assertTrue(at(10, Phase.ELECTION).orElseThrow().contains("also need a quorum of [2]"));
+        known = KnownMemberships.of(
+                Membership.parse("server.2=b:1:2\nserver.4=d:1:2").toText());
+        assertTrue(at(40, Phase.ELECTION).orElseThrow().contains("stored-membership --replace"));
+    }
+
     private List<Long> warnedSeconds(long from, long to, Phase phase) {
         return LongStream.rangeClosed(from, to)
                 .filter(second -> at(second, phase).isPresent())
@@ -50,6 +62,6 @@ class QuorumLossWarningTest {
     }
 
     private Optional<String> at(long second, Phase phase) {
-        return warning.at(second * 1_000, phase, MEMBERS, since -> silent);
+        return warning.at(second * 1_000, phase, MEMBERS, known, since -> silent);
     }
 }

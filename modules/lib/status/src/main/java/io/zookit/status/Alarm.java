@@ -19,7 +19,8 @@ enum Alarm {
     CERTIFICATE_EXPIRED,
     CERTIFICATE_EXPIRING,
     PLUGIN_NOT_READY,
-    SETTINGS_DIFFER;
+    SETTINGS_DIFFER,
+    LINES_NOT_APPLIED;
 
     private static final long DISK_HEADROOM_BYTES_MIN = 64 << 20;
 
@@ -57,6 +58,7 @@ enum Alarm {
             case CERTIFICATE_EXPIRED -> isBelow(report, Field.CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRING -> isBelow(report, Field.RENEWAL_SECONDS, 1);
             case SETTINGS_DIFFER -> report.text(Field.DIFFERING_SETTINGS) != null;
+            case LINES_NOT_APPLIED -> report.text(Field.UNAPPLIED_LINES) != null;
             case PLUGIN_NOT_READY -> report.text(Field.READINESS_FAILURES) != null;
         };
     }

@@ -158,11 +158,12 @@ final class Assessment {
     private Member member(Observation seen) {
         boolean outside =
                 config != null && seen.id() != null && !config.servers().containsKey(seen.id());
+        String note = isVoter(seen) ? ServerLineCheck.note(seen, config) : null;
         return new Member(
                 seen.id(),
                 seen.address(),
                 seen.state(),
-                outside && seen.detail() == null ? "not in the membership" : seen.detail(),
+                seen.detail() != null ? seen.detail() : outside ? "not in the membership" : note,
                 isVoter(seen),
                 seen.equals(leader),
                 isInQuorum(seen),
@@ -196,13 +197,14 @@ final class Assessment {
         if (stalled) {
             tolerance = OptionalInt.empty();
         } else if (tolerance.isPresent()) {
-            tolerance = OptionalInt.of(faultTolerance(members, member -> Findings.isReliable(member, leaderReport))
-                    .orElse(0));
+            tolerance =
+                    OptionalInt.of(faultTolerance(members, member -> Findings.isReliable(member, leaderReport, config))
+                            .orElse(0));
         } else if (health(members, tolerance, List.of()) == Health.UNAVAILABLE && hasSlowQuorum(members)) {
             tolerance = OptionalInt.of(0);
         }
         List<String> problems = new ArrayList<>();
-        members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, isSlow(member))));
+        members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, config, isSlow(member))));
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
         }

@@ -125,4 +125,11 @@ public record EnsembleConfig(
     public List<String> lines() {
         return new MembershipText(version, servers, votersByGroup(), new TreeMap<>(weights)).lines();
     }
+
+    /** Returns the lines on which a quorum depends. */
+    MembershipText voterLines() {
+        SortedMap<Long, ServerLine> voters = new TreeMap<>(servers);
+        voters.values().removeIf(line -> !line.voter());
+        return new MembershipText(version, voters, votersByGroup(), new TreeMap<>(weights));
+    }
 }

@@ -110,7 +110,7 @@ public record EnsembleStatus(
 
     /** Returns whether a member counts toward the fault tolerance. */
     public boolean isReliable(Member member) {
-        return Findings.isReliable(member, leader().map(Member::report).orElse(null));
+        return Findings.isReliable(member, leader().map(Member::report).orElse(null), config);
     }
 
     /**

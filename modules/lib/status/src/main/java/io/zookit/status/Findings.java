@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.MemberStatus.PeerField;
+import io.zookit.wire.MembershipRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,12 +27,12 @@ final class Findings {
     }
 
     /** Returns whether a member serves, could rejoin after another one's failure, and commit writes to correct data. */
-    static boolean isReliable(Member member, @Nullable MemberStatus leader) {
+    static boolean isReliable(Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
         MemberStatus report = member.report();
         return member.inQuorum()
                 && !member.diverged()
                 && !isUndersized(member, leader)
-                && !listsOtherVoters(member, leader)
+                && ServerLineCheck.differences(member, config).isEmpty()
                 && !isAtRisk(report)
                 && !"timed_out".equals(report.text(Field.WRITE))
                 && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
@@ -43,22 +44,6 @@ final class Findings {
     private static boolean isUndersized(Member member, @Nullable MemberStatus leader) {
         Long id = member.id();
         return id != null && leader != null && leader.peer(id, PeerField.UNDERSIZED) != null;
-    }
-
-    /**
-     * Returns whether a voter was configured with other voters than the leader. The versions differ only during a
-     * reconfiguration. Apache ZooKeeper, which reports no epoch, may return the membership of an old snapshot.
-     */
-    private static boolean listsOtherVoters(Member member, @Nullable MemberStatus leader) {
-        MemberStatus report = member.report();
-        if (!member.voter() || leader == null || leader.text(Field.EPOCH) == null || report.text(Field.EPOCH) == null) {
-            return false;
-        }
-        return report.config()
-                .flatMap(own -> leader.config()
-                        .filter(other -> other.version() == own.version()
-                                && !other.voters().equals(own.voters())))
-                .isPresent();
     }
 
     private static boolean isAtRisk(MemberStatus report) {
@@ -106,7 +91,19 @@ final class Findings {
                         : time.toHours() > 1 ? time.toHours() + " hours" : time.toMinutes() + " min"));
     }
 
-    static List<String> of(Member member, @Nullable MemberStatus leader, boolean slow) {
+    private static List<String> serverLines(Member member, @Nullable EnsembleConfig config) {
+        if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
+            return List.of("was started with server lines that do not apply. " + MembershipRules.EDIT_REMEDY);
+        }
+        List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, config) : List.of();
+        return differences.isEmpty()
+                ? List.of()
+                : List.of("has other server lines than the leader (" + String.join("; ", differences)
+                        + "). Correct the outdated lines, and restart their members");
+    }
+
+    static List<String> of(
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config, boolean slow) {
         MemberStatus report = member.report();
         List<String> found = new ArrayList<>();
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
@@ -116,9 +113,7 @@ final class Findings {
                     found.add("is a standalone server, not a member");
                 } else if (member.voter() && "observer".equals(report.text(Field.ROLE))) {
                     found.add("is a voter in the leader's membership, but runs as an observer");
-                } else if (member.inQuorum() && listsOtherVoters(member, leader)) {
-                    found.add(
-                            "lists other voters than the leader. Restart the members whose server lines are outdated");
+
                 } else if (leader != null && !member.inQuorum()) {
                     found.add(
                             "leader".equals(report.text(Field.ROLE))
@@ -133,6 +128,7 @@ final class Findings {
             case STARTING, DOWN, UNREACHABLE ->
                 found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
         }
+        found.addAll(serverLines(member, config));
         if (member.diverged()) {
             found.add("has a digest mismatch: its data differs from "
                     + ("mismatch".equals(report.text(Field.DIGEST)) ? "the leader's" : "that of most voters"));

@@ -133,6 +133,7 @@ final class MemberProbe {
             return report;
         }
         MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
+        completed.set(Field.UNVERIFIED_LINES, report.text(Field.EPOCH) == null ? true : null);
         MemberStatus details = found.get().details();
         // Behind a load balancer, the session may have reached another member.
         if (details != null && Objects.equals(details.number(Field.ID), report.number(Field.ID))) {

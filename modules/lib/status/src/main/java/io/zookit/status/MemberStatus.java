@@ -85,6 +85,10 @@ public final class MemberStatus {
         TRANSFER,
         /** The keys that must be equal on all members and are not, with the members that differ from this one. */
         DIFFERING_SETTINGS,
+        /** Present if the member's edited server lines have not taken effect. */
+        UNAPPLIED_LINES,
+        /** Present if the membership is Apache ZooKeeper's znode, which may come from an old snapshot. Set by the collector. */
+        UNVERIFIED_LINES,
         /** The plugins that are not ready, and their reasons; absent if all are ready. */
         READINESS_FAILURES;
 
@@ -185,6 +189,11 @@ public final class MemberStatus {
             }
         });
         return EnsembleConfig.parse(text.toString());
+    }
+
+    /** Like {@link #config}, but empty unless the member certainly uses these lines. */
+    Optional<EnsembleConfig> verifiedConfig() {
+        return text(Field.UNVERIFIED_LINES) == null ? config() : Optional.empty();
     }
 
     /** Returns the elections that the member has recorded. */

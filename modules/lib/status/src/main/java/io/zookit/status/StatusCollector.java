@@ -185,10 +185,10 @@ public final class StatusCollector {
         return written;
     }
 
-    /** Adopts the leader's membership, or else the newest one that was reported. */
+    /** Adopts the membership that the leader uses, or else the newest one that was reported. */
     private @Nullable EnsembleConfig adoptConfig(List<Observation> all) {
         Assessment.leader(all)
-                .flatMap(leader -> leader.report().config())
+                .flatMap(leader -> ServerLineCheck.reference(leader, all))
                 .or(() -> all.stream()
                         .flatMap(seen -> seen.report().config().stream())
                         .max(Comparator.comparingLong(EnsembleConfig::version)))

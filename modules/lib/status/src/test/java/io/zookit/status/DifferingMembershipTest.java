@@ -29,7 +29,7 @@ class DifferingMembershipTest {
     void aVoterThatListsOtherVotersDoesNotCount() {
         EnsembleStatus status = status(zookit(1, "leader", THREE), zookit(3, "follower", FIVE));
         assertEquals(Health.DEGRADED, status.health());
-        assertTrue(status.problems().get(0).startsWith("Server 3 lists other voters"));
+        assertTrue(status.problems().get(0).startsWith("Server 3 has other server lines"));
         assertEquals(0, status.faultTolerance());
         assertEquals(Set.of(1L, 2L), status.dependable());
     }
@@ -50,13 +50,36 @@ class DifferingMembershipTest {
     }
 
     @Test
-    void apacheMembersAreNotCompared() {
-        assertEquals(
-                Health.HEALTHY,
-                status(zookit(1, "leader", THREE), apache(3, "follower", FIVE)).health());
-        assertEquals(
-                Health.HEALTHY,
-                status(apache(1, "leader", THREE), zookit(3, "follower", FIVE)).health());
+    void addressesGroupsAndApacheMembersAreCompared() {
+        for (String lines : List.of(FIVE, THREE.replace("=b:", "=old:"), THREE + "group.1=1:2\ngroup.2=3")) {
+            assertEquals(
+                    0,
+                    status(zookit(1, "leader", THREE), apache(3, "follower", lines))
+                            .faultTolerance(),
+                    lines);
+            assertEquals(
+                    0,
+                    status(apache(1, "leader", THREE), zookit(3, "follower", lines))
+                            .faultTolerance(),
+                    lines);
+        }
+    }
+
+    @Test
+    void theZnodeOfAnApacheMemberIsNotTrusted() {
+        EnsembleStatus status =
+                status(apache(1, "leader", FIVE).set(Field.UNVERIFIED_LINES, true), zookit(3, "follower", THREE));
+        assertEquals(1, status.faultTolerance());
+        assertTrue(status.member(1).orElseThrow().detail().contains("not checked; add conf"));
+    }
+
+    @Test
+    void anIgnoredEditIsReportedWithoutLoweringTheFaultTolerance() {
+        EnsembleStatus status =
+                status(zookit(1, "leader", THREE), zookit(3, "follower", THREE).set(Field.UNAPPLIED_LINES, true));
+        assertEquals(Health.DEGRADED, status.health());
+        assertEquals(1, status.faultTolerance());
+        assertTrue(status.problems().get(0).contains("zkTool.sh member"));
     }
 
     private static MemberStatus.Builder apache(long id, String role, String lines) {
@@ -76,6 +99,6 @@ class DifferingMembershipTest {
         List<Observation> all = Stream.of(leader, zookit(2, "follower", THREE), third)
                 .map(report -> Observation.of(new Endpoint("zk", 2181), report.build(), null))
                 .toList();
-        return new Assessment(EnsembleConfig.parse(THREE).orElseThrow(), all, null).status(0);
+        return new Assessment(ServerLineCheck.reference(all.get(0), all).orElseThrow(), all, null).status(0);
     }
 }

@@ -29,6 +29,21 @@ public final class MembershipDifferences {
         return differences;
     }
 
+    /** Like {@link #between}, and also compares the client port of one server if both memberships name it. */
+    public static List<String> forServer(long serverId, MembershipText ours, MembershipText theirs) {
+        List<String> differences = between(ours, theirs);
+        int here = clientPort(ours.servers().get(serverId));
+        int there = clientPort(theirs.servers().get(serverId));
+        if (here != there && here != 0 && there != 0) {
+            differences.add("the client port of server." + serverId + " is " + here + " here and " + there + " there");
+        }
+        return differences;
+    }
+
+    private static int clientPort(@Nullable ServerLine line) {
+        return line == null ? 0 : line.clientBinding().map(Endpoint::port).orElse(0);
+    }
+
     private static boolean agree(@Nullable ServerLine here, @Nullable ServerLine there) {
         return here != null
                 && there != null

@@ -2,6 +2,7 @@ package io.zookit.wire;
 
 import io.zookit.model.Zxid;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,13 @@ import org.jspecify.annotations.Nullable;
 public final class MembershipRules {
     /** The {@link #linesComment} that matches no lines. */
     public static final String NO_LINES = "#lines=none\n";
+
+    /** The member attribute that is present while a server's edited lines have not taken effect. */
+    public static final String UNAPPLIED_ATTRIBUTE = "lines.unapplied";
+
+    /** How to make edited lines take effect, as a sentence without the final period. */
+    public static final String EDIT_REMEDY =
+            "With reconfigEnabled=true, edited lines apply only if all members stop and then start with them. To change a running ensemble, use zkTool.sh member";
 
     private static final String LINES = "#lines=";
 
@@ -127,6 +135,17 @@ public final class MembershipRules {
             }
         }
         return required;
+    }
+
+    /** Explains why lines can elect no leader under {@link #requiredQuorum}, even if all their voters run. */
+    public static Optional<String> missingQuorum(MembershipText lines, KnownMemberships known) {
+        return known.all().stream()
+                .filter(each -> !each.quorum().contains(lines.voters()))
+                .findFirst()
+                .map(former ->
+                        "the voters " + lines.voters() + " include no quorum of the previous voters " + former.voters()
+                                + ", which may have later writes. Restart all members with lines that list enough of those as voters. If they are stopped for good,"
+                                + " run zkTool.sh stored-membership --replace on each remaining member");
     }
 
     /**

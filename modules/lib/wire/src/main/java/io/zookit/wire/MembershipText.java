@@ -64,6 +64,16 @@ public record MembershipText(
         return this;
     }
 
+    /** Returns the version in a dynamic file's name, which is its hexadecimal suffix, or 0 if there is none. */
+    public static long versionOfFile(String name) {
+        String ending = name.substring(name.lastIndexOf('.') + 1);
+        try {
+            return Long.parseLong(ending, 16);
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
     /** Parses the id of a server or a group, or throws {@link MembershipFormatException}. */
     public static long parseId(String text) {
         return number(text.strip(), 10);

@@ -590,9 +590,9 @@ public final class ZabNode {
         return storage.committedZxid();
     }
 
-    /** Returns the memberships whose quorums this server needs in addition to the active one, because lines were edited. */
+    /** Returns the memberships whose quorums this server needs for an election. They differ from the active one after an edit. */
     public KnownMemberships formerMemberships() {
-        return members.isProvisional() ? members.known() : KnownMemberships.NONE;
+        return members.reconfigEnabled() ? members.known() : KnownMemberships.NONE;
     }
 
     /** Returns the active membership. */

@@ -11,6 +11,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.Fork;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.MemberState;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   server 1 of 1 2 3 +4 log 1/5 accepted 1 current 1     the node; +4 is an observer
  *   start · time 50 · up 2 · down 2 · vote 2 LOOKING 3 1/5 round 1 epoch 1
  *   learner 7 · leader -1 · cut 7 · from 7 ACK 1/0
- *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES · marked PART · unmarked · diverged · allow-repair
+ *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES · marked PART · unmarked · diverged · allow-repair · forked CONFLICT
  *   server 1 of 1 2 3 log 1/9 committed 1/7 origin 5      both are shown when they are saved; committed - for data without a mark
  *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
  *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
@@ -97,12 +98,18 @@ final class Transcript implements ZabEffects, StorageEffects {
         return List.copyOf(effects);
     }
 
+    @Override
+    public void saveFork(Fork fork, long lastZxid) {
+        effects.add("save fork " + fork);
+    }
+
     // ---- events
 
     private void event(String[] words) {
         switch (words[0]) {
             case "server" -> begin(words);
             case "recovered" -> node.recoveredMembership(named(words, 1));
+            case "forked" -> node.storedFork(Fork.valueOf(words[1]));
             case "start" -> node.start(now);
             case "time" -> time(Long.parseLong(words[1]));
             case "up" -> node.electionLinkUp(number(words[1]));

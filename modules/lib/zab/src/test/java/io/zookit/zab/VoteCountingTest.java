@@ -53,6 +53,23 @@ class VoteCountingTest {
     }
 
     @Test
+    void aLeaderThatResumesItsEarlierElectionReportsItsWholeHistory() {
+        new NodeHistory("server 3 of 1 2 3 log 1/20 accepted 1 current 1")
+                .then(
+                        "start",
+                        "vote 1 FOLLOWING 3 0/0 round 1 epoch 1",
+                        "vote 2 FOLLOWING 3 0/0 round 1 epoch 1",
+                        "learner 5")
+                .then(
+                        "from 5 FOLLOWERINFO accepted 1 server 1",
+                        "saved 2 1",
+                        "from 5 ACKEPOCH 1/20 current 1",
+                        "saved 2 2",
+                        "from 5 ACK 2/0")
+                .assertEffect("up 2", "vote to 2: LEADING 3 1/20");
+    }
+
+    @Test
     void votesForTheDesignatedLeaderOnlyIfThatIsAVoter() {
         NodeHistory proposed = servingFollower("reconfig on").then("from -1 RECONFIGURATION 2/1 1 2 3 +4");
         proposed.assertEffect("from -1 ACTIVATE 2/1 leader 1", "vote to 3: LOOKING 1 2/1 round 2");

@@ -306,6 +306,12 @@ final class SimulatedServer implements ServerView {
         world.forksNow |= lost != null;
     }
 
+    /** Gives a stopped server an earlier copy of its disk. */
+    void restore(SimulatedDisk backup) {
+        disk = backup;
+        found = null;
+    }
+
     /** Erases the disk of a stopped server. */
     void wipe() {
         world.trace(id, "wiped", 0, 0);

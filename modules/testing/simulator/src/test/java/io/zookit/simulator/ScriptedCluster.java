@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
@@ -190,6 +192,25 @@ final class ScriptedCluster {
         world.checkers.suspend();
     }
 
+    /** Copies the disk of a stopped server, and returns the action that restores the copy. */
+    Runnable backUp(long id) {
+        var copy = world.server(id).disk().afterKill();
+        return () -> world.server(id).restore(copy);
+    }
+
+    /** Gives a server lines with the voters 1 to {@code voters}, for its next start. */
+    void editLines(long id, int voters) {
+        SortedMap<Long, Boolean> roles = new TreeMap<>();
+        LongStream.rangeClosed(1, voters).forEach(voter -> roles.put(voter, true));
+        world.server(id).editLines(Ensemble.membership(roles));
+    }
+
+    /** Resets the connections between two servers. */
+    void reset(long one, long other) {
+        world.network.resetBetween(
+                world.server(one).machine(), world.server(other).machine());
+    }
+
     void pause(long id, int millis) {
         process(id).pause(1_000L * millis);
     }
@@ -262,6 +283,10 @@ final class ScriptedCluster {
 
     boolean leads(long id) {
         return world.server(id).leads();
+    }
+
+    int voters(long id) {
+        return process(id).node().membership().voters().size();
     }
 
     long epoch(long id) {

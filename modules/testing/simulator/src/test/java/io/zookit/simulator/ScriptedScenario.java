@@ -39,6 +39,20 @@ public enum ScriptedScenario {
     WIPED_MAJORITY_OPENS_A_SESSION(RecoveryScripts::wipedMajorityOpensASession, Mutant.SESSIONS_OUTRANK_DATA, "L8"),
     WIPED_MAJORITY_REACHES_A_LATER_EPOCH(
             RecoveryScripts::wipedMajorityReachesALaterEpoch, Mutant.COMMIT_FLOOR_FORGOTTEN, "L8"),
+    EDIT_NEEDS_THE_OLD_QUORUM(MembershipScripts::editNeedsTheOldQuorum, Mutant.EDIT_WITHOUT_THE_OLD_QUORUM, "I40"),
+    FOLLOWER_CRASHES_DURING_AN_EDIT(
+            MembershipScripts::followerCrashesDuringAnEdit, Mutant.UNDECIDED_EDIT_NOT_STORED, "I40"),
+    NEW_VOTER_HELPS_THE_OLD_QUORUM(MembershipScripts::newVoterHelpsTheOldQuorum, Mutant.NEW_VOTERS_DO_NOT_HELP, "L24"),
+    RECONFIGURATION_OUTLASTS_UNCHANGED_LINES(
+            MembershipScripts::reconfigurationOutlastsUnchangedLines,
+            Mutant.UNCHANGED_LINES_UNDO_A_RECONFIGURATION,
+            "L24"),
+    EDIT_REPLACES_A_RECONFIGURATION(
+            MembershipScripts::reconfigurationOutlastsUnchangedLines, Mutant.EDITED_LINES_IGNORED, "L24"),
+    MEMBER_IS_LEFT_OUT_OF_A_RESTORE(
+            MembershipScripts::memberIsLeftOutOfARestore, Mutant.CONFLICT_FORGOTTEN_AT_RESTART, "I41"),
+    LINKS_ARE_RESET_DURING_A_SYNCHRONIZATION(
+            MembershipScripts::linksAreResetDuringASynchronization, Mutant.DESERTED_CANDIDATE_WAITS, "L25"),
     LEADER_REMOVES_ITSELF(LeadershipScripts::leaderRemovesItself, Mutant.REMOVED_LEADER_GOES_ON, "I23"),
     RECONFIGURATION_NEEDS_THE_OLD_QUORUM(
             LeadershipScripts::reconfigurationNeedsTheOldQuorum, Mutant.RECONFIGURATION_COUNTED_BY_NEW_MEMBERS, "I5"),

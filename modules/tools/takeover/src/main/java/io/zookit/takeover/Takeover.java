@@ -236,9 +236,24 @@ final class Takeover {
         if (started.report(address).filter(MemberStatus::isStandalone).isPresent()) {
             throw new StepException(address + " has started as a standalone server. Check which zoo.cfg it reads");
         }
+        if (target == ServerKind.APACHE) {
+            requireSameVoters(address, membership);
+        }
         long newest = queryEnsemble().newestZxid();
         await(address + " has synchronized", now -> now.has(address, newest));
         environment.print(address + " now runs " + target + ".");
+    }
+
+    /** Apache ZooKeeper ignores the membership in Zookit's data. With outdated lines, a minority could form a quorum. */
+    private void requireSameVoters(Endpoint address, Optional<MemberIdentity> before) throws StepException {
+        Optional<MemberIdentity> after = environment.members(address);
+        if (before.isPresent()
+                && after.isPresent()
+                && !before.get().config().quorum().equals(after.get().config().quorum())) {
+            throw new StepException(address
+                    + " has started with other voters, groups or weights. Put these lines into its configuration: "
+                    + String.join(" ", before.get().config().lines()));
+        }
     }
 
     /**

@@ -33,6 +33,8 @@ final class FakeEnvironment implements Environment {
     boolean needsAll;
     /** Members that the ensemble has beside those that run. */
     final List<Endpoint> others = new ArrayList<>();
+    /** Former members that the configuration of Apache ZooKeeper still lists. */
+    final List<Endpoint> onlyInApacheLines = new ArrayList<>();
     /** Places that do not tell who the members are. */
     final Set<Endpoint> silent = new HashSet<>();
     /** Members that serve, and may not say so. */
@@ -95,6 +97,9 @@ final class FakeEnvironment implements Environment {
     public Optional<MemberIdentity> members(Endpoint address) {
         List<Endpoint> all = new ArrayList<>(running.keySet());
         all.addAll(others);
+        if (running.get(address) == ServerKind.APACHE) {
+            all.addAll(onlyInApacheLines);
+        }
         StringBuilder configuration = new StringBuilder();
         for (Endpoint each : all) {
             configuration.append("server.%d=%s:2888:3888:participant%n".formatted(all.indexOf(each) + 1, each.host()));

@@ -64,6 +64,16 @@ class TakeoverTest {
     }
 
     @Test
+    void aRollbackWithOutdatedServerLinesIsUndoneAtTheFirstMember() {
+        assertTrue(takeover.run(ServerKind.ZOOKIT));
+        environment.onlyInApacheLines.add(Endpoint.of("removed"));
+        assertFalse(takeover.run(ServerKind.APACHE));
+        assertTrue(printed().contains("Put these lines into its configuration: server.1="), printed());
+        assertTrue(environment.addresses().stream()
+                .allMatch(each -> environment.status(each).orElseThrow().kind() == ServerKind.ZOOKIT));
+    }
+
+    @Test
     void observersAreExchangedFirst() {
         FakeEnvironment four = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c", "d").observer("d");
         assertTrue(new Takeover(four.addresses(), four, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));

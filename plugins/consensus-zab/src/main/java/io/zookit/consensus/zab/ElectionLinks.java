@@ -47,6 +47,7 @@ final class ElectionLinks implements MemberLinks.Votes {
     private final ServerClock clock;
     private final EnsembleMember member;
     private final MemberComparison comparison;
+    private final DialFailures failures;
     private final Map<Long, ElectionLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
 
@@ -76,6 +77,7 @@ final class ElectionLinks implements MemberLinks.Votes {
         this.loop = loop;
         this.clock = clock;
         this.member = member;
+        this.failures = new DialFailures("election", clock::monotonicMillis, LOG::warn);
         this.comparison = new MemberComparison(LOG::error);
     }
 
@@ -161,6 +163,7 @@ final class ElectionLinks implements MemberLinks.Votes {
             return;
         } catch (IOException e) {
             LOG.debug("Election connection attempt to server {} failed: {}", serverId, e.getMessage());
+            failed(serverId, e);
             return;
         }
         unresolved.remove(serverId);
@@ -180,9 +183,16 @@ final class ElectionLinks implements MemberLinks.Votes {
             stream.finish(settings.connectTimeoutMillis());
         } catch (IOException e) {
             LOG.debug("Cannot send the election handshake to server {}: {}", serverId, e.getMessage());
+            failed(serverId, e);
         }
         dialed.remove(socket);
         Sockets.close(socket);
+    }
+
+    private void failed(long serverId, IOException failure) {
+        if (!closed) {
+            failures.failed(serverId, peerAddresses.election(serverId), failure);
+        }
     }
 
     private byte[] greeting() {
@@ -306,6 +316,7 @@ final class ElectionLinks implements MemberLinks.Votes {
                 link.close();
                 return;
             }
+            failures.succeeded(serverId);
             ElectionLink older = links.put(serverId, link);
             if (older != null) {
                 older.close();

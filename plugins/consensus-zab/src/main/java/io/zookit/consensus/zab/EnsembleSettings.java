@@ -6,6 +6,7 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.wire.MembershipFormatException;
+import io.zookit.wire.MembershipText;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.driver.ObserverLimits;
 import io.zookit.zab.driver.ZabSettings;
@@ -210,7 +211,7 @@ record EnsembleSettings(
         try {
             String file = settings.text(DYNAMIC_FILE.name()).orElse("");
             return Membership.parse(String.join("\n", text, groups, weights))
-                    .withVersion(MembershipFiles.versionOf(file));
+                    .withVersion(MembershipText.versionOfFile(file));
         } catch (MembershipFormatException e) {
             throw settings.invalid(MEMBERS.name(), String.valueOf(e.getMessage()));
         }

@@ -49,16 +49,6 @@ final class MembershipFiles {
         this.file = file;
     }
 
-    /** Returns the version in a dynamic file's name, which is its hexadecimal suffix, or 0 if there is none. */
-    static long versionOf(String name) {
-        String ending = name.substring(name.lastIndexOf('.') + 1);
-        try {
-            return Long.parseLong(ending, 16);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
-    }
-
     /**
      * Writes an active membership. A failure is logged and has no other effect.
      *

@@ -43,6 +43,7 @@ final class QuorumLinks implements MemberLinks {
     private final EventLoop loop;
     private final EnsembleMember member;
     private final ServerClock clock;
+    private final DialFailures failures;
     private final Map<Long, QuorumLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
 
@@ -74,6 +75,7 @@ final class QuorumLinks implements MemberLinks {
         this.loop = loop;
         this.clock = clock;
         this.member = member;
+        this.failures = new DialFailures("quorum", clock::monotonicMillis, LOG::warn);
     }
 
     @Override
@@ -130,20 +132,21 @@ final class QuorumLinks implements MemberLinks {
                 settings.connectTimeoutMillis());
         dialing.put(name, dial);
         try {
-            threads.start("leader-dial", () -> dial(name, serverId, dial));
+            threads.start("leader-dial", () -> dial(name, serverId, targets, dial));
         } catch (OutOfMemoryError noThread) {
             LOG.warn("Cannot connect to the leader, server {}: {}", serverId, noThread.getMessage());
             undialed(name);
         }
     }
 
-    private void dial(long name, long serverId, Dial dial) {
+    private void dial(long name, long serverId, List<Target> targets, Dial dial) {
         Socket socket = null;
         try {
             socket = dial.open();
             hold(socket);
             PeerStream stream = authenticator.opened(socket, serverId);
             authenticator.authenticateSelf(stream, serverId);
+            failures.succeeded(serverId);
             arrive(stream, () -> dialed(name, stream));
         } catch (IOException e) {
             if (socket != null) {
@@ -151,6 +154,9 @@ final class QuorumLinks implements MemberLinks {
                 Sockets.close(socket);
             }
             LOG.debug("Connection attempt to the leader, server {}, failed: {}", serverId, e.getMessage());
+            if (!closed) {
+                failures.failed(serverId, targets, e);
+            }
             undialed(name);
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.zookit.wire.MembershipText;
 import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -120,8 +121,8 @@ class MembershipFilesTest {
 
     @Test
     void versionIsParsedFromTheFileName() {
-        assertEquals(0x500000007L, MembershipFiles.versionOf("/etc/zoo.cfg.dynamic.500000007"));
-        assertEquals(0, MembershipFiles.versionOf("/etc/zoo.cfg.dynamic"));
-        assertEquals(0, MembershipFiles.versionOf(""));
+        assertEquals(0x500000007L, MembershipText.versionOfFile("/etc/zoo.cfg.dynamic.500000007"));
+        assertEquals(0, MembershipText.versionOfFile("/etc/zoo.cfg.dynamic"));
+        assertEquals(0, MembershipText.versionOfFile(""));
     }
 }

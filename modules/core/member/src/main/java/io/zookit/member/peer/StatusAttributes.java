@@ -7,6 +7,7 @@ import io.zookit.spi.consensus.MemberReport;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.PeerField;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.MembershipRules;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -76,9 +77,15 @@ public final class StatusAttributes {
      * Adds the members' client addresses to a status. While this server has a leader, also adds which member is the
      * leader and which members are connected to it.
      */
-    public static void describe(List<MemberReport> reports, MemberRole role, MemberStatus.Builder status) {
+    public static void describe(long self, List<MemberReport> reports, MemberRole role, MemberStatus.Builder status) {
         String epoch = Long.toString(Zxid.epoch(role.epochZxid()));
+
         for (MemberReport member : reports) {
+            if (member.id() == self) {
+                status.set(
+                        MemberStatus.Field.UNAPPLIED_LINES,
+                        member.attributes().get(MembershipRules.UNAPPLIED_ATTRIBUTE));
+            }
             status.peer(member.id(), PeerField.ADDRESS, member.attributes().get(PLAIN))
                     .peer(
                             member.id(),

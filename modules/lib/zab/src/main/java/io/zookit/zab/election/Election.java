@@ -156,7 +156,10 @@ public final class Election {
 
     /** Records the established epoch, which is from now on reported to servers that are looking for a leader. */
     public void established(long epoch) {
-        vote = new Vote(vote.leader(), vote.zxid(), epoch);
+        // A restarted leader may have been elected by reports of its earlier vote. A repair relies on the end of its
+        // history.
+        long zxid = vote.leader() == members.self() ? storage.log().lastZxid() : vote.zxid();
+        vote = new Vote(vote.leader(), zxid, epoch);
     }
 
     public boolean isLinked(long serverId) {

@@ -42,6 +42,9 @@ final class Discovery {
     /** Voters that have a newer history than this server, follow another leader, or have started a new election. */
     private final SortedSet<Long> lost = new TreeSet<>();
 
+    /** Voters whose ACKEPOCH does not count, for example because their first one was lost with its connection. */
+    private final SortedSet<Long> uncounted = new TreeSet<>();
+
     /** When the voters are probed next, while too few of them have connected. */
     private long probeMillis = Long.MAX_VALUE;
 
@@ -92,11 +95,13 @@ final class Discovery {
         return probeMillis;
     }
 
-    /** Probes the voters, because one that has returned to the former leader sends no further vote by itself. */
+    /** Probes the voters while too few are connected, because one that has joined another leader sends no further vote by itself. */
     void probeIfDue() {
         if (clock.nowMillis() >= probeMillis) {
             probeMillis = clock.nowMillis() + settings.timing().resendMin();
-            election.probe(members.voters());
+            if (!epochChosen || !members.quorum().holds(id -> id == members.self() || learners.ofVoter(id) != null)) {
+                election.probe(members.voters());
+            }
         }
     }
 
@@ -156,7 +161,6 @@ final class Discovery {
     void chooseEpochIfEnough() {
         if (!epochChosen && members.quorum().holds(id -> id == members.self() || introduced.contains(id))) {
             epochChosen = true;
-            probeMillis = Long.MAX_VALUE;
             storage.epochs().accept(epoch);
             deadlineMillis = clock.nowMillis() + clock.initMillis();
         }
@@ -207,6 +211,13 @@ final class Discovery {
                 dropNewer(other);
             }
         }
+        if (ack.currentEpoch() == -1
+                && members.isVoter(learner.serverId())
+                && !acceptance.hasAccepted(learner.serverId())
+                && learners.get(learner.link()) != null) {
+            uncounted.add(learner.serverId());
+            giveUpUnlessSupported();
+        }
     }
 
     private void dropNewer(Learner learner) {
@@ -222,6 +233,15 @@ final class Discovery {
     void voteReceived(long serverId, ElectionNotification vote) {
         boolean senderLooking = vote.state() == PeerState.LOOKING;
         long round = election.round();
+        boolean hasRestarted = vote.round() < round
+                && vote.round() > 0
+                && introduced.contains(serverId)
+                && learners.ofVoter(serverId) == null;
+        if (senderLooking && (vote.round() > round || hasRestarted)) {
+            lost.add(serverId);
+            giveUpUnlessSupported();
+            return;
+        }
         boolean withUs = vote.leader() == members.self() && (!senderLooking || vote.round() <= round);
         if (withUs || (senderLooking && vote.round() < round)) {
             lost.remove(serverId);
@@ -229,6 +249,19 @@ final class Discovery {
             lost.add(serverId);
         }
         giveUpUnlessEnough(id -> !lost.contains(id));
+    }
+
+    /**
+     * Starts a new election unless the remaining supporters form a quorum. A voter that has left returns only to a leader with
+     * a quorum, so waiting for voters that may be down would last until {@code initLimit}.
+     */
+    private void giveUpUnlessSupported() {
+        LongPredicate supports = id -> !lost.contains(id)
+                && (isComplete() || !uncounted.contains(id))
+                && (learners.ofVoter(id) != null || election.peers().hasElected(id, election.round()));
+        if (!members.quorum().holds(id -> id == members.self() || supports.test(id))) {
+            transitions.startElection("too few voters support this server as the leader");
+        }
     }
 
     /** Starts a new election unless the connected voters and those that may still connect form a quorum. */

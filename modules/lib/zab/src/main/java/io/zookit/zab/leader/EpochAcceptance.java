@@ -107,7 +107,7 @@ final class EpochAcceptance {
         return !mayBeDecided && members.quorum().holds(id -> hasAccepted(id) || ahead.contains(id));
     }
 
-    private boolean hasAccepted(long serverId) {
+    boolean hasAccepted(long serverId) {
         return serverId == members.self() || acceptors.contains(serverId);
     }
 }

@@ -400,7 +400,9 @@ public final class Leading extends ActiveRole {
                 return;
             }
         }
-        discovery.probeIfDue();
+        if (!serves()) {
+            discovery.probeIfDue();
+        }
         learners.dropSilent();
         if (serves()) {
             publisher.publishIfDue();

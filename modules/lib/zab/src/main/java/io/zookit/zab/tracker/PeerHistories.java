@@ -66,6 +66,12 @@ public final class PeerHistories {
         }
     }
 
+    /** Returns whether a voter's last notification has supported this server in an election round or a later one. */
+    public boolean hasElected(long serverId, long round) {
+        ElectionNotification vote = lastVotes.get(serverId);
+        return vote != null && vote.leader() == members.self() && vote.round() >= round;
+    }
+
     /** Returns the memberships in a voter's last notification, or {@code null}. */
     public @Nullable VotedMembership membershipOf(long serverId) {
         ElectionNotification vote = lastVotes.get(serverId);

@@ -81,6 +81,12 @@ public final class Connection<M> {
         accepted.breakOff(chance);
     }
 
+    /** Breaks the connection. The messages in flight are lost, and both ends notice. */
+    void reset() {
+        dialed.reset();
+        accepted.reset();
+    }
+
     /** Breaks the connection. Neither end receives anything more, not even a close or a reset. */
     void cutSilently() {
         dialed.die();
@@ -171,6 +177,13 @@ public final class Connection<M> {
                 end(network.closeDelayMicros());
             } else {
                 goSilent();
+            }
+        }
+
+        private void reset() {
+            if (!ended) {
+                queue.clear();
+                end(network.closeDelayMicros());
             }
         }
 

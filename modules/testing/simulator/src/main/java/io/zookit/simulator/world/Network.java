@@ -124,4 +124,11 @@ public final class Network {
             }
         }
     }
+
+    /** Resets all connections between two machines. */
+    public void resetBetween(int one, int other) {
+        List.copyOf(connections).stream()
+                .filter(connection -> connection.joins(one, other))
+                .forEach(Connection::reset);
+    }
 }

@@ -76,6 +76,7 @@ public final class MistakenServers {
         edits.addAll(GatewayMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(RepairMistakes.edits().getOrDefault(mutant, List.of()));
         edits.addAll(ScenarioMistakes.edits().getOrDefault(mutant, List.of()));
+        edits.addAll(MembershipMistakes.EDITS.getOrDefault(mutant, List.of()));
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("no class is edited for " + mutant);
         }

@@ -307,4 +307,20 @@ public enum Mutant {
     CLOSED_SESSION_EXPIRES_AT_ONCE,
     /** A client learns that an operator has closed its session while its ephemeral znodes still exist. */
     EXPIRY_REPORTED_BEFORE_THE_CLOSE,
+
+    // Edited lines and forks.
+    /** Edited lines need only their own quorum. */
+    EDIT_WITHOUT_THE_OLD_QUORUM,
+    /** A learner acknowledges the epoch of an edit without storing that edit. */
+    UNDECIDED_EDIT_NOT_STORED,
+    /** Empty voters always wait for every voter. */
+    NEW_VOTERS_DO_NOT_HELP,
+    /** The hash of the lines is forgotten at a restart. */
+    UNCHANGED_LINES_UNDO_A_RECONFIGURATION,
+    /** Edited lines count as unchanged. */
+    EDITED_LINES_IGNORED,
+    /** The fork marker is kept only in memory. */
+    CONFLICT_FORGOTTEN_AT_RESTART,
+    /** A candidate whose supporters have left waits for voters that are down. */
+    DESERTED_CANDIDATE_WAITS,
 }

@@ -17,7 +17,7 @@ public final class ScenarioMistakes {
 
     /** Returns whether a mutant belongs to this group. */
     public static boolean has(Mutant mutant) {
-        return EDITS.containsKey(mutant);
+        return EDITS.containsKey(mutant) || MembershipMistakes.EDITS.containsKey(mutant);
     }
 
     static Map<Mutant, List<Edit>> edits() {

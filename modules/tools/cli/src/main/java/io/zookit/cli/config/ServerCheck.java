@@ -44,6 +44,7 @@ public record ServerCheck(List<Problem> problems, List<String> joinProblems, boo
             compareStorages(place, context, problems);
             DataCheck.Result data = DataCheck.run(place, mayLock && !isClientPortInUse(place.config()), context);
             problems.addAll(data.problems());
+            MembershipCheck.run(place, context).ifPresent(problems::add);
             needsRepair = data.needsRepair();
         }
         return new ServerCheck(problems, check.joinProblems(), needsRepair);

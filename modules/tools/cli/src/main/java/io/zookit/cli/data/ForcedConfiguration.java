@@ -1,5 +1,6 @@
 package io.zookit.cli.data;
 
+import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.server.repair.SetAsideDirectories;
@@ -31,7 +32,7 @@ final class ForcedConfiguration {
 
     ForcedConfiguration(Path file, Config config, ServerLine self) throws IOException {
         this.file = file;
-        this.lines = MembersCommand.lines(config);
+        this.lines = ConfiguredLines.parse(config);
         this.dataDirectory = config.dataDir();
         this.text = withOnlyMember(file, self.withVote(true));
         this.writable =

@@ -1,5 +1,6 @@
 package io.zookit.cli.data;
 
+import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolContext;
@@ -10,7 +11,8 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.storage.StoredExtent;
-import io.zookit.wire.MembershipText;
+import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipRules;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -24,15 +26,14 @@ import picocli.CommandLine.Option;
 
 /**
  * Shows the ensemble membership stored with the data, and can replace it with the membership in the configuration file.
- * With {@code reconfigEnabled}, the stored membership takes precedence over server lines. Without this command, a
- * server started from a copy of the data on another host would try to contact the old members.
+ * With {@code reconfigEnabled}, edited lines need a quorum of the stored voters. Replacing the membership waives that.
  */
 @Command(
         name = "stored-membership",
         aliases = "members",
         description = {
             "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
-            "With reconfigEnabled=true, a server starts with the newer of the two. Exits with 1 if their"
+            "With reconfigEnabled=true, edited lines need a quorum of the stored voters. Exits with 1 if their"
                     + " addresses differ, or if --replace changes nothing."
         },
         mixinStandardHelpOptions = true)
@@ -51,19 +52,6 @@ public final class MembersCommand extends DataCommand {
 
     private boolean reconfigEnabled;
 
-    /** Returns the server, group and weight lines of a configuration. */
-    static String configured(Config config) {
-        return config.entries().stream()
-                .filter(entry -> entry.key().matches("(server|group|weight)\\.[0-9]+"))
-                .map(entry -> entry.key() + "=" + entry.value() + "\n")
-                .collect(Collectors.joining());
-    }
-
-    /** Returns the parsed lines of a configuration, without a version. */
-    static MembershipText lines(Config config) {
-        return MembershipText.parse(configured(config).replace(" ", ""));
-    }
-
     private static Optional<List<String>> normalized(String members) {
         return EnsembleConfig.parse(members).map(EnsembleConfig::lines);
     }
@@ -71,7 +59,7 @@ public final class MembersCommand extends DataCommand {
     @Override
     @Nullable
     Integer runWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
-        configured = configured(data.config());
+        configured = ConfiguredLines.text(data.config());
         reconfigEnabled = data.config().reconfigEnabled();
         if (replace && configured.isEmpty()) {
             out.println(place()
@@ -92,7 +80,10 @@ public final class MembersCommand extends DataCommand {
         String stored = value == null ? "" : new String(value, StandardCharsets.UTF_8);
         print("stored with the data", stored, out);
         print("in " + place(), configured, out);
-        if (replace && (stored.isEmpty() ? !reconfigEnabled : normalized(stored).equals(normalized(configured)))) {
+        boolean isDecided = KnownMemberships.parseVote(stored).undecided().isEmpty();
+        if (replace
+                && isDecided
+                && (stored.isEmpty() ? !reconfigEnabled : normalized(stored).equals(normalized(configured)))) {
             out.println("nothing was changed: the server already uses the members in " + place()
                     + ". If a majority of them is lost for good, use force-quorum");
             return ExitCodes.FINDINGS;
@@ -106,9 +97,9 @@ public final class MembersCommand extends DataCommand {
         if (stored.isEmpty() || configured.isEmpty() || addresses(stored).equals(addresses(configured))) {
             return ExitCodes.NORMAL;
         }
-        out.println("they differ: with reconfigEnabled=true a server uses the newer membership. If you have edited"
-                + " the server lines or copied the data, stop all members; --replace then stores the members in "
-                + place());
+        out.println(
+                "they differ. " + MembershipRules.EDIT_REMEDY
+                        + ". Use --replace only if the lines keep no quorum of the stored voters, or to undo a reconfiguration");
         return ExitCodes.FINDINGS;
     }
 
@@ -134,6 +125,6 @@ public final class MembersCommand extends DataCommand {
 
     private static void print(String where, String members, PrintWriter out) {
         out.println("members " + where + ":" + (members.isEmpty() ? " none" : ""));
-        members.lines().forEach(line -> out.println("    " + line));
+        members.lines().filter(line -> !line.startsWith("#")).forEach(line -> out.println("    " + line));
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.cli.data;
 
 import static io.zookit.cli.common.EnsembleAccess.refusal;
 
+import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
@@ -99,7 +100,7 @@ public final class ResyncCommand extends EnsembleCommand {
     private static void requireSameEnsemble(EnsembleStatus status, Config config, StoredValues values) {
         EnsembleConfig running = status.config();
         boolean sharesMember = running != null
-                && Stream.of(MembersCommand.configured(config).replace(" ", ""), values.membership())
+                && Stream.of(ConfiguredLines.text(config).replace(" ", ""), values.membership())
                         .flatMap(Survivor::lines)
                         .filter(own -> !own.quorumAddress().isWildcard())
                         .anyMatch(own -> running.servers().values().stream()

@@ -2,6 +2,7 @@ package io.zookit.cli.data;
 
 import static io.zookit.cli.common.EnsembleAccess.refusal;
 
+import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.model.ZnodePath;
@@ -27,7 +28,7 @@ record Survivor(ServerLine self, List<ServerLine> others) {
 
     static Survivor read(Config config, ReadableData data) {
         long id = serverId(config);
-        String configured = MembersCommand.configured(config).replace(" ", "");
+        String configured = ConfiguredLines.text(config).replace(" ", "");
         ServerLine self = lines(configured)
                 .filter(line -> line.id() == id)
                 .findFirst()

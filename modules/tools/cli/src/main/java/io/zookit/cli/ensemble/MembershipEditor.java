@@ -14,7 +14,6 @@ import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,9 +31,6 @@ import java.util.function.UnaryOperator;
 record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force, PrintWriter out) {
     /** A member within this many transactions of the leader has caught up. Under load, the lag is rarely zero. */
     private static final long CAUGHT_UP_LAG = 1_000;
-
-    /** The wait for a server that quorum TLS may keep out. It exceeds the usual {@code initLimit}. */
-    private static final Duration TLS_JOIN_TIME = Duration.ofSeconds(30);
 
     /**
      * Adds a member, or completes an interrupted addition.
@@ -55,7 +51,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             finish(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
             return;
         }
-        if (existing == null && line.voter() && isNeededForQuorum(status, result, id)) {
+        if (existing == null && line.voter() && isNeededForQuorum(status, result, id) && !usesQuorumTls(status)) {
             finish(addAsVoter(status, line, address, result));
             return;
         }
@@ -110,10 +106,8 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         EnsembleConfig result = promoted(status, id, grouping);
         Endpoint address = status.member(id).map(Member::address).orElse(null);
         if (address != null && isNeededForQuorum(status, result, id)) {
-            if (!force && usesQuorumTls(status)) {
-                throw refusal("Server " + id + " remains an observer. The new membership needs it for a quorum, so it"
-                        + " would have to leave and rejoin. " + tlsAdvice(status, config(status), id)
-                        + " Once its certificate matches, add --force.");
+            if (usesQuorumTls(status)) {
+                return promoteInTwoSteps(status, id, result);
             }
             ServerLine line = line(status, id).withVote(true);
             String removed = "Removed observer " + id + " so that it can rejoin as a follower.";
@@ -140,16 +134,6 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         long id = line.id();
         out.println("Waiting for server " + id + " to catch up. The new membership needs it for a quorum.");
         out.flush();
-        if (!force && usesQuorumTls(before)) {
-            Duration limit = timeout.compareTo(TLS_JOIN_TIME) < 0 ? timeout : TLS_JOIN_TIME;
-            EnsembleStatus joined = ensemble.awaitWith(address, limit, now -> follows(now, id));
-            if (!follows(joined, id)) {
-                throw refusal(
-                        "Server " + id + " has not joined within " + limit.toSeconds() + " s and is not a member. "
-                                + String.join(" ", joined.problems()) + " If it is still starting, run \"member add '"
-                                + line + "'\" later. " + tlsAdvice(before, config(before), id));
-            }
-        }
         Predicate<EnsembleStatus> ready = now -> force ? follows(now, id) : follows(now, id) && hasCaughtUp(now, id);
         EnsembleStatus status = ensemble.awaitWith(address, timeout, ready);
         if (!ready.test(status)) {
@@ -169,17 +153,19 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                 .anyMatch(member -> member.report().text(Field.QUORUM_CERTIFICATE_SECONDS) != null);
     }
 
-    /** Explains how to add a voter that is needed for the quorum if the members check host names, which the tool cannot see. */
-    static String tlsAdvice(EnsembleStatus status, EnsembleConfig config, long id) {
-        List<Long> failed = new ArrayList<>(config.voters());
-        failed.removeAll(status.serving());
-        // Two serving voters are a quorum of three, so that the new one can join as an observer.
-        boolean removalHelps = !failed.isEmpty() && config.voters().size() - failed.size() >= 2;
-        return "With quorum TLS, a server outside the membership can connect only if its certificate matches a member's host. "
-                + (removalHelps
-                        ? "Start the voters " + failed + " or remove them with \"member remove\", and try again."
-                        : "Give server " + id
-                                + " a certificate that also names a voter's host until it is a voter, and try again.");
+    private EnsembleStatus promoteInTwoSteps(EnsembleStatus before, long id, EnsembleConfig result)
+            throws InterruptedException {
+        apply(
+                before,
+                StagedVoter.stage(config(before), line(before, id)),
+                "Server " + id + " is rejoining as a follower with weight 0.");
+        EnsembleStatus status = ensemble.await(timeout, now -> follows(now, id));
+        if (!follows(status, id)
+                || !config(status).lines().equals(config(before).lines())) {
+            throw refusal("Server " + id + " has not rejoined, or the membership was changed concurrently. "
+                    + EnsembleCommand.describe(status) + " Run \"member promote\" again, or \"member remove\".");
+        }
+        return apply(status, result, "Promoted server " + id + " to a voter.");
     }
 
     private static boolean follows(EnsembleStatus status, long id) {
@@ -207,7 +193,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             throw refusal("The membership could not be read; the servers may require --auth. "
                     + EnsembleCommand.describe(status));
         }
-        return config;
+        return StagedVoter.unstage(config);
     }
 
     private ServerLine line(EnsembleStatus status, long id) {

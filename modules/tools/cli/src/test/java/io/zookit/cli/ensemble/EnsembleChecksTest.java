@@ -65,25 +65,19 @@ class EnsembleChecksTest {
     }
 
     @Test
-    void removingAVoterIsAdvisedOnlyIfTwoRemain() {
-        Member down = new Member(
-                3L,
-                null,
-                MemberState.DOWN,
-                null,
-                true,
-                false,
-                false,
-                null,
-                false,
-                MemberStatus.builder().build());
-        assertTrue(advice(voter(1, VALID), voter(2, VALID), down).contains("[3] or remove them"));
-        assertTrue(advice(voter(1, VALID)).contains("a certificate that also names a voter's host"));
-    }
-
-    private static String advice(Member... voters) {
-        EnsembleStatus status = status(voters);
-        return MembershipEditor.tlsAdvice(status, status.config(), 4);
+    void aStagedVoterLeavesTheQuorumUnchangedAndIsRecognizedLater() {
+        for (String groups : List.of("", "\ngroup.1=1\nweight.1=3")) {
+            EnsembleConfig before = EnsembleConfig.parse("server.1=a:1:2\nserver.2=b:1:2:observer" + groups)
+                    .orElseThrow();
+            EnsembleConfig staged = EnsembleConfig.parse(String.join(
+                            "\n",
+                            StagedVoter.stage(before, before.servers().get(2L)).lines()))
+                    .orElseThrow();
+            assertEquals(List.of(1L, 2L), staged.voters());
+            assertTrue(staged.quorum().holds(id -> id == 1));
+            assertEquals(before, StagedVoter.unstage(staged));
+            assertEquals(before, StagedVoter.unstage(before));
+        }
     }
 
     private static EnsembleStatus status(Member... voters) {

@@ -1,0 +1,46 @@
+package io.zookit.zab;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** When a member records, keeps and clears the evidence of a fork. */
+class ForkMarkTest {
+    private static NodeHistory started(String fork) {
+        return new NodeHistory("server 1 of 1 2 3 log 1/9 accepted 1 current 1")
+                .then("forked " + fork, "start", "up 3");
+    }
+
+    private static NodeHistory accepted(String... votes) {
+        return started("STANDALONE").then(votes).then("leader -1", "from -1 LEADERINFO 3", "saved 3 1");
+    }
+
+    @Test
+    void standaloneWritesAreNeitherTruncatedNorReplaced() {
+        NodeHistory late = accepted("vote 3 LEADING 3 1/5 round 4 epoch 3", "vote 2 FOLLOWING 3 1/5 round 4 epoch 3");
+        NodeHistory needed = accepted("vote 3 LOOKING 3 2/5 round 1 epoch 2");
+        for (String event : List.of("from -1 TRUNC 1/5", "from -1 SNAP 2/5")) {
+            late.assertEffect(event, "save fork CONFLICT");
+            needed.assertEffect(event, "keeps its history");
+            assertFalse(needed.effectsOf(event).contains("save fork CONFLICT"), "that leader has no quorum of its own");
+        }
+    }
+
+    @Test
+    void aLeaderThatContinuesTheHistoryClearsTheMarker() {
+        accepted("vote 3 LOOKING 3 1/9 round 1 epoch 1")
+                .then("from -1 DIFF 1/9", "from -1 NEWLEADER 3", "saved 3 3")
+                .assertEffect("from -1 UPTODATE", "save fork NONE");
+    }
+
+    @Test
+    void aConflictEndsWhenTheOthersAreEmptyButNotWhenTheyAreStalledOrDamaged() {
+        NodeHistory waiting = started("CONFLICT").then("vote 2 LOOKING - - round 1 epoch -");
+        waiting.assertIgnores(
+                "vote 3 LOOKING - 1/5 round 1 epoch 1",
+                "vote 3 LOOKING - 0/0 round 1 epoch 1",
+                "vote 3 LOOKING 3 2/5 round 1 epoch 2");
+        waiting.assertEffect("vote 3 LOOKING - - round 1 epoch -", "vote to 3: LOOKING 1 1/9");
+    }
+}

@@ -1,0 +1,23 @@
+package io.zookit.cli.common;
+
+import io.zookit.config.Config;
+import io.zookit.wire.MembershipText;
+import java.util.stream.Collectors;
+
+/** Extracts the membership from a configuration. */
+public final class ConfiguredLines {
+    private ConfiguredLines() {}
+
+    /** Returns the server, group and weight lines of a configuration. */
+    public static String text(Config config) {
+        return config.entries().stream()
+                .filter(entry -> entry.key().matches("(server|group|weight)\\.[0-9]+"))
+                .map(entry -> entry.key() + "=" + entry.value() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the parsed lines of a configuration, without a version. */
+    public static MembershipText parse(Config config) {
+        return MembershipText.parse(text(config).replace(" ", ""));
+    }
+}

@@ -1,0 +1,68 @@
+package io.zookit.cli.config;
+
+import io.zookit.cli.common.ConfiguredLines;
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.config.Config;
+import io.zookit.config.Mode;
+import io.zookit.config.Problem;
+import io.zookit.integrity.StoredValues;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipDifferences;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipText;
+import java.util.Optional;
+
+/** Warns if a restart of this member alone would not apply its server lines. The server may be running. */
+final class MembershipCheck {
+    private MembershipCheck() {}
+
+    static Optional<Problem> run(DataLocation place, ToolContext context) {
+        Config config = place.config();
+        if (config.mode() != Mode.QUORUM
+                || !config.reconfigEnabled()
+                || config.flag("shadow.enabled")
+                || !place.hasFolder()) {
+            return Optional.empty();
+        }
+        long version = config.entries().stream()
+                .filter(entry -> entry.key().equals("dynamicConfigFile"))
+                .mapToLong(entry -> MembershipText.versionOfFile(entry.value()))
+                .findFirst()
+                .orElse(0);
+        try (Storage storage = place.load(context)) {
+            String stored = new StoredValues(StoredValues.withoutOpening(storage), storage.location()).membership();
+            return compare(
+                            config.withServerId().serverId().orElse(-1),
+                            ConfiguredLines.parse(config).withVersion(version),
+                            stored)
+                    .map(text -> Problem.warning(text + "."));
+        } catch (StorageException unreadable) {
+            return Optional.of(Problem.warning("the stored membership was not checked: " + unreadable.getMessage()));
+        }
+    }
+
+    static Optional<String> compare(long serverId, MembershipText lines, String stored) {
+        KnownMemberships known = KnownMemberships.parseStored(stored);
+        MembershipText committed = known.committed();
+        if (committed == null || lines.version() > committed.version()) {
+            return Optional.empty();
+        }
+        String differences = String.join("; ", MembershipDifferences.forServer(serverId, lines, committed));
+        String event = "the server lines differ from the stored membership (" + differences + "). ";
+        MembershipRules.Source source =
+                MembershipRules.source(serverId, true, lines, committed, MembershipRules.linesCommentIn(stored));
+        if (source == MembershipRules.Source.STORED) {
+            return differences.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            event
+                                    + "That membership is newer and applies, but Apache ZooKeeper would ignore it after a rollback. Update the lines from zkCli.sh config");
+        }
+        boolean needsFullRestart = source == MembershipRules.Source.PROVISIONAL_LINES && !differences.isEmpty();
+        return MembershipRules.missingQuorum(lines, known)
+                .or(() -> needsFullRestart ? Optional.of(event + MembershipRules.EDIT_REMEDY) : Optional.empty());
+    }
+}
