@@ -3,6 +3,13 @@ package io.zookit.zab;
 import static io.zookit.zab.NodeHistory.acceptedFollower;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.model.Zxid;
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.PeerState;
+import io.zookit.wire.QuorumMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +76,20 @@ class PendingMembershipTest {
         NodeHistory two = accepted.then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3 4")
                 .then("from -1 COMMIT 1/4", "from -1 RECONFIGURATION 1/5 1 2 3");
         assertEquals(List.of(), activatedAtCut(two));
+    }
+
+    @Test
+    void needsTheQuorumsOfAProvisionalLeaderFromTheStartOfItsHistory() {
+        MembershipText missed = MembershipText.parse("server.3=h3:1:2\nversion=100000002");
+        MembershipText lines = MembershipText.parse("server.2=h2:1:2\nserver.3=h3:1:2");
+        byte[] config = (KnownMemberships.of(missed).voteComments() + lines).getBytes(StandardCharsets.UTF_8);
+        accepted.effectsOf(node -> {
+            node.voteReceived(3, new ElectionNotification(PeerState.LEADING, 3, Zxid.of(1, 3), 1, 1, config));
+            node.received(-1, new QuorumMessage.Diff(Zxid.of(1, 3)));
+            assertEquals(
+                    List.of(missed, lines.withVersion(Zxid.of(2, 0))),
+                    node.formerMemberships().all());
+        });
     }
 
     private static List<String> activatedAtCut(NodeHistory learner) {

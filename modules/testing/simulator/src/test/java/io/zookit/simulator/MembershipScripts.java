@@ -98,7 +98,7 @@ final class MembershipScripts {
 
     /** With two and with three of three voters, the links are reset at each step of a synchronization in turn. */
     static void linksAreResetDuringASynchronization(Builder ensemble) {
-        ScriptedCluster cluster = stoppedWithData(ensemble, 3);
+        ScriptedCluster cluster = stoppedWithData(ensemble.heartbeats(), 3);
         for (int running = 2; running <= 3; running++) {
             long[] ids = LongStream.rangeClosed(1, running).toArray();
             for (Class<? extends QuorumMessage> step : List.of(
