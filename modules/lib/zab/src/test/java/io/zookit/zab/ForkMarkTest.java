@@ -28,6 +28,14 @@ class ForkMarkTest {
     }
 
     @Test
+    void aLeaderWithWritesStaysUntilItKnowsTheHistoryOfAVoterWithALaterEpoch() {
+        NodeHistory leader = NodeHistory.servingLeader("").then("learner 6");
+        String introduction = "from 6 FOLLOWERINFO accepted 7 server 2";
+        leader.assertEffect(introduction, "to 6: LEADERINFO 2");
+        leader.then("vote 2 LOOKING 2 1/20 round 9 epoch 1").assertEffect(introduction, "role LOOKING");
+    }
+
+    @Test
     void aLeaderThatContinuesTheHistoryClearsTheMarker() {
         accepted("vote 3 LOOKING 3 1/9 round 1 epoch 1")
                 .then("from -1 DIFF 1/9", "from -1 NEWLEADER 3", "saved 3 3")
