@@ -237,6 +237,6 @@ fi
 if [ ! -f "$data/myid" ]; then
   echo "${ZOO_SERVER_ID:-1}" > "$data/myid"
 fi
-serve_found_data
+restore_log_directory
 export ZOO_LOG4J_PROP="${ZOO_LOG_LEVEL:-INFO},CONSOLE"
 exec "$@"

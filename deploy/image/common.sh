@@ -1,6 +1,9 @@
 # Sourced by the entry points of the images.
 
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../bin/zkFolders.sh"
+# Asks the server's code about the data directories.
+folders() {
+  bash "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../bin/zkFolders.sh" "$@"
+}
 
 # As root, goes on as the user ZOO_UID with the same command, once the given directories belong to that user: a new volume is root's.
 # ZOO_UID=0 stays root. Another user, from docker run --user or runAsUser, stays as it is. The first directory is the configuration, whose
@@ -44,44 +47,14 @@ is_tool_on_configuration() {
   [ "${1:-}" = zkTool.sh ] && [[ "$*" == *zoo.cfg* ]]
 }
 
-# Whether no storage is selected, and only version-2 has data. During a repair, a storage holds nothing but values.
-has_only_apache_data() {
-  local kinds folders
-  [ -z "$(configured plugin.storage)" ] && [[ "${SERVER_JVMFLAGS:-} ${JVMFLAGS:-}" != *plugin.storage=* ]] || return 1
-  for kinds in "log snapshot" value; do
-    folders="$(for directory in "$(configured dataDir)" "$(configured dataLogDir)"; do folders_with_data "${directory:-none}" "$kinds"; done)"
-    [ -z "$folders" ] || break
-  done
-  [ -n "$folders" ] && ! grep -qv '/version-2$' <<< "$folders"
-}
-
-# Writes zoo.cfg, which can contain passwords, with the caller's write_configuration. The tools read the storage from there too.
+# Writes zoo.cfg, which can contain passwords, with the caller's write_configuration.
 generate_configuration() {
   (umask 077; write_configuration > "$ZOOCFGDIR/zoo.cfg")
-  if has_only_apache_data; then
-    echo "plugin.storage=files" >> "$ZOOCFGDIR/zoo.cfg"
-  fi
 }
 
 # The server takes a missing directory of its log for an unmounted volume, and exits. A container's volumes are mounted before it starts, so
 # that log is lost. With the empty directory, a member repairs itself, and a standalone server reports the loss.
 restore_log_directory() {
-  local data log marker folder
-  data="$(configured dataDir)"
-  log="$(configured dataLogDir)"
-  [ -n "$log" ] && [ "$(configured datadir.autocreate)" != false ] || return 0
-  for marker in "$data"/*/dataLogDir "$data"/*/*/dataLogDir; do
-    folder="$(readlink -m "$log/$(dirname "${marker#"$data"/}")")"
-    if [ -r "$marker" ] && [ "$(< "$marker")" = "${folder%/*}" ]; then
-      mkdir -p "$folder" || true
-    fi
-  done
-}
-
-# Prepares the start on the existing data. Apache ZooKeeper's is served in place, also with a zoo.cfg that was not generated.
-serve_found_data() {
-  restore_log_directory
-  if has_only_apache_data; then
-    export SERVER_JVMFLAGS="-Dzookeeper.plugin.storage=files ${SERVER_JVMFLAGS:-}"
-  fi
+  # The server reports any error again, with its own exit code.
+  [ -z "$(configured dataLogDir)" ] || folders restore-log "$ZOOCFGDIR/zoo.cfg" || true
 }

@@ -42,29 +42,10 @@ if [ -d /docker-entrypoint.d ]; then
   done <<< "$(find -L /docker-entrypoint.d -type f | sort -V)"
 fi
 
-# A log that lies beside its snapshots, as of a server without dataLogDir, stays there. After a repair or salvage, it has no files yet.
-# A file named dataLogDir shows that the log was elsewhere. With encryption, that file is one level deeper.
-log_directory() {
-  local kinds=log others path
-  others="$(recorded_paths "$ZOO_DATA_DIR" "$ZOO_DATA_DIR")"
-  while IFS= read -r path; do
-    [ -z "$path" ] || [ -z "$(compgen -G "$path/*/dataLogDir")" ] || others=""
-  done <<< "$others"
-  if [ -z "$(folders_of_storages "$ZOO_DATA_LOG_DIR")$(compgen -G "$ZOO_DATA_DIR/*/dataLogDir")" ]; then
-    kinds="log value"
-  fi
-  if [ -n "$(folders_with_data "$ZOO_DATA_DIR" "$kinds")$others" ] &&
-    [ -z "$(folders_with_data "$ZOO_DATA_LOG_DIR" log)$(recorded_paths "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR")" ]; then
-    echo "$ZOO_DATA_DIR"
-  else
-    echo "$ZOO_DATA_LOG_DIR"
-  fi
-}
-
 write_configuration() {
   local line
   echo "dataDir=$ZOO_DATA_DIR"
-  echo "dataLogDir=$(log_directory)"
+  echo "dataLogDir=$log_directory"
   echo "tickTime=${ZOO_TICK_TIME:-2000}"
   echo "initLimit=${ZOO_INIT_LIMIT:-5}"
   echo "syncLimit=${ZOO_SYNC_LIMIT:-2}"
@@ -85,13 +66,17 @@ write_configuration() {
 export ZOOCFGDIR="$ZOO_CONF_DIR"
 if [ ! -f "$ZOO_CONF_DIR/zoo.cfg" ] && { [ "${1:-}" = zkServer.sh ] || is_tool_on_configuration "$@"; }; then
   writable_configuration "$ZOO_CONF_DIR"
+  # A log that lies beside its snapshots, as of a server without dataLogDir, stays there.
+  log_key="$(folders log-directory "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR")" || exit 3
+  log_directory="$ZOO_DATA_LOG_DIR"
+  [ "$log_key" != dataDir ] || log_directory="$ZOO_DATA_DIR"
   generate_configuration
 fi
 if [ "${1:-}" = zkServer.sh ]; then
   if [ ! -f "$ZOO_DATA_DIR/myid" ]; then
     echo "${ZOO_MY_ID:-1}" > "$ZOO_DATA_DIR/myid"
   fi
-  serve_found_data
+  restore_log_directory
   # Probes arrive from outside the container.
   if ! grep -qs '^[[:space:]]*admin\.serverAddress' "$ZOOCFGDIR/zoo.cfg"; then
     export SERVER_JVMFLAGS="-Dzookeeper.admin.remoteProbes=true ${SERVER_JVMFLAGS:-}"

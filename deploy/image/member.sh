@@ -196,7 +196,7 @@ start() {
     echo "$data belongs to server $(< "$data/myid"), but $name is server $id: set ZOO_MEMBER_FIRST_ID to the number of the first server" >&2
     exit 2
   fi
-  serve_found_data
+  restore_log_directory
   umask 022
   rm -f "$leaving" "$joining"
   if [ "$(grep -c '^server\.' "$ZOOCFGDIR/zoo.cfg")" -gt 1 ]; then
@@ -213,7 +213,9 @@ start() {
 }
 
 has_data() {
-  [ -n "$(folders_with_data "$data")$(folders_with_data "${ZOO_DATA_LOG_DIR:-$data}")$(recorded_paths "$data" "$data")" ]
+  local found
+  found="$(folders has-data "$data" "${ZOO_DATA_LOG_DIR:-$data}")" || exit 3
+  [ "$found" = true ]
 }
 
 # With another directory than before, a member would begin without its data, and a server alone would serve an empty tree.

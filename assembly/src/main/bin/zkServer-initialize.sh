@@ -11,7 +11,6 @@ arguments=("$@")
 set --
 . "$ZOOBINDIR/zkEnv.sh"
 set -- "${arguments[@]}"
-. "$ZOOBINDIR/zkFolders.sh"
 
 usage() {
   echo "Usage: $0 [--configfile FILE (default $ZOOCFG)] [--myid NUMBER from 0 to 255] [--force] [-h | --help]"
@@ -64,60 +63,27 @@ if [ -n "$myid" ]; then
   [[ "$myid" =~ ^[0-9]{1,3}$ && "$((10#$myid))" -le 255 ]] || refuse "--myid $myid: expected a number from 0 to 255"
 fi
 
-# What stands in the way of new data: the folders with data, and Apache's also without.
-folders_of_data() {
-  folders_with_data "$1"
-  recorded_paths "$data" "$1"
-  if [ -d "$1/version-2" ] && ! holds "$1/version-2" log && ! holds "$1/version-2" snapshot; then
-    echo "$1/version-2"
-  fi
-}
-
-# Whether a server has locked a storage in this directory; one without a leader does not answer. Only Linux tells.
-is_locked() {
-  local file inode
-  for file in "$1"/*/{,zookit.}lock "$1"/*+*/*/{,zookit.}lock; do
-    if [ -r /proc/locks ] && inode="$(stat -c %i "$file" 2> /dev/null)" && grep -q ":$inode " /proc/locks; then
-      return 0
-    fi
-  done
-  return 1
-}
-
-for directory in "$data" ${log:+"$log"}; do
-  found="$(folders_of_data "$directory")"
-  if [ -n "$found" ] && [ "$force" = no ]; then
-    refuse "ZooKeeper data directory already exists at $directory (or use --force to force re-initialization)"
-  fi
-done
-owner="$(owner_without_paths "$data")"
-if [ -n "$owner" ] && [[ "$(folders_with_data "$data")$(folders_with_data "${log:-$data}")" != */"$owner"-[0-9]* ]]; then
-  refuse "$data belongs to the storage $owner, whose files are unknown. Delete its data and $data/storage-owner first"
-fi
 if [ "$force" = yes ]; then
   if "$ZOOBINDIR/zkServer.sh" status "$ZOOCFG" > /dev/null 2>&1; then
     refuse "A server is running on the port of $ZOOCFG: stop it first"
   fi
-  for directory in "$data" ${log:+"$log"}; do
-    ! is_locked "$directory" || refuse "A server uses $directory: stop it first"
-  done
+  bash "$ZOOBINDIR/zkFolders.sh" delete "$ZOOCFG" 2>&1 || exit 1
   echo "Force enabled, data/txnlog directories will be re-initialized"
+else
+  bash "$ZOOBINDIR/zkFolders.sh" prepare "$ZOOCFG" 2>&1 || exit 1
 fi
+
 # What root makes belongs to the owner of the directory it is in: the server runs as that user.
 like_above() {
   [ "$(id -u)" != 0 ] || chown --reference="$(dirname "$1")" "$1"
 }
 
 for directory in "$data" ${log:+"$log"}; do
-  while IFS= read -r folder; do
-    [ -z "$folder" ] || rm -rf "$folder" || exit 1
-  done <<< "$(folders_of_data "$directory")"
   if [ ! -d "$directory" ]; then
     mkdir -p "$directory" && like_above "$directory" || exit 1
   fi
-  rm -f "$directory/myid" && mkdir -p "$directory/version-2" && like_above "$directory/version-2" || exit 1
+  mkdir -p "$directory/version-2" && like_above "$directory/version-2" || exit 1
 done
-rm -f "$data/storage-owner" || exit 1
 if [ -n "$myid" ]; then
   echo "Using myid of $myid"
   echo "$myid" > "$data/myid" && like_above "$data/myid" || exit 1

@@ -4,6 +4,7 @@ module io.zookit.cli {
     requires io.zookit.client;
     requires io.zookit.integrity;
     requires io.zookit.kernel;
+    requires io.zookit.persistence;
     requires io.zookit.storage;
     requires io.zookit.server;
     requires io.zookit.status;

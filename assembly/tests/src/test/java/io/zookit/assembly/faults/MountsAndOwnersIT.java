@@ -246,8 +246,14 @@ class MountsAndOwnersIT {
         assertServed(ensemble, procedure.others() == Others.INTACT ? ALL_ZNODES : COPIED_ZNODES);
         assertTrue(backups.equals(contents(List.copyOf(backups.keySet()))), "the backups are unchanged");
         if (procedure.others() == Others.INTACT || procedure.copy() == Copy.DAMAGED) {
-            assertEquals(1, member.setAside().size(), member::text);
-            Path old = member.setAside().get(0).resolve(storage.logFolder);
+            boolean isInside = procedure.condition() == Condition.MOUNTED_STORAGE && storage != Storage.BYTES;
+            List<Path> kept = isInside
+                    ? Distribution.list(folder).stream()
+                            .filter(Files::isDirectory)
+                            .toList()
+                    : member.setAside();
+            assertEquals(1, kept.size(), member::text);
+            Path old = isInside ? kept.get(0) : kept.get(0).resolve(storage.logFolder);
             assertTrue(logs.equals(List.copyOf(contents(logs(old)).values())), "the old log is kept");
         }
     }

@@ -12,7 +12,6 @@ import io.zookit.assembly.fixture.Ledger;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Timing;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -133,7 +132,6 @@ class MigrationIT {
         return storages.containsKey(id) ? new String[] {storages.get(id)} : new String[0];
     }
 
-    /** Apache's data and ours have names of their own; what was there before goes away once it was converted. */
     private void convert(Ensemble ensemble, Member member) throws Exception {
         String files = "files:" + member.data();
         String mapdb = "mapdb:" + member.data();
@@ -143,7 +141,5 @@ class MigrationIT {
         try (Running conversion = Running.start(directory, Map.of(), command)) {
             assertEquals(0, conversion.exitCode(), conversion.text() + "\n" + ensemble.text());
         }
-        String obsolete = toOurs ? "version-2" : "mapdb-1";
-        Files.move(member.data().resolve(obsolete), directory.resolve(obsolete + "-of-" + member.id()));
     }
 }

@@ -64,9 +64,10 @@ class TakeoverIT {
                     "clientPortAddress=127.0.0.1",
                     "admin.enableServer=false"));
             lines.addAll(members);
-            Files.write(home.resolve("zoo.cfg"), lines);
-            lines.add("plugin.storage=files");
             Files.write(home.resolve("zookit.cfg"), lines);
+            // ZooKeeper ignores this line, with which the check for Zookit fails.
+            lines.add("plugin.storage=mapdb");
+            Files.write(home.resolve("zoo.cfg"), lines);
         }
         String java = Path.of(System.getProperty("java.home"), "bin/java").toString();
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));

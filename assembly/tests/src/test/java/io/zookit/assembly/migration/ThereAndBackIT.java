@@ -32,7 +32,7 @@ class ThereAndBackIT {
 
     private final List<String> znodes = new ArrayList<>();
 
-    /** The conversions that the page shows, in their order: there, back, and there once more. */
+    /** The conversions that the page shows, in their order: there and back. */
     private List<List<String>> conversions() throws Exception {
         Path config = Files.write(
                 directory.resolve("page.cfg"), List.of("dataDir=" + directory.resolve("data"), "clientPort=2181"));
@@ -88,30 +88,31 @@ class ThereAndBackIT {
     private void assertRefused(String... configuration) throws Exception {
         try (Running refused = Server.refused(DISTRIBUTION, directory, configuration)) {
             assertEquals(3, refused.exitCode(), refused.text());
-            assertTrue(refused.text().contains("convert --set-aside"), refused.text());
+            assertTrue(refused.text().contains("zkTool.sh convert"), refused.text());
         }
         String file = directory.resolve("zoo.cfg").toString();
-        assertTrue(run(1, List.of("zkTool.sh", "doctor", file)).contains("contains a newer version of the data"));
-        assertTrue(run(2, List.of("zkTool.sh", "check-config", file)).contains("contains a newer version of the data"));
+        assertTrue(run(1, List.of("zkTool.sh", "doctor", file)).contains("would serve an empty tree"));
+        assertTrue(run(2, List.of("zkTool.sh", "check-config", file)).contains("would serve an empty tree"));
     }
 
     @Test
     void apacheAndZookitEachContinueFromTheOthersData() throws Exception {
         List<List<String>> conversions = conversions();
         List<String> there = conversions.get(0);
-        List<String> back = conversions.get(conversions.size() - 2);
-        List<String> again = conversions.get(conversions.size() - 1);
+        List<String> back = conversions.get(1);
+
         useApache();
         run(0, there);
         useOurs();
         assertRefused("plugin.storage=files");
         run(0, back);
         useApache();
-        assertRefused();
-        run(0, again);
+        assertRefused("plugin.storage=mapdb");
+        useOurs();
+        run(0, there);
         useOurs();
         run(0, back);
         useApache();
-        assertEquals(5, znodes.size());
+        assertEquals(6, znodes.size());
     }
 }

@@ -123,12 +123,10 @@ class ImageEntryIT {
     }
 
     @Test
-    void aRepairKeepsTheStorageAndTheLogDirectoryAlsoForTools() throws Exception {
+    void aRepairKeepsTheLogDirectoryAlsoForTools() throws Exception {
         List<String> lines = configurationFor(
                 Map.of("data/version-2/value.unsynced", ""), "zkTool.sh", "verify", directory.resolve("conf/zoo.cfg"));
-        assertTrue(
-                lines.containsAll(List.of("plugin.storage=files", "dataLogDir=" + directory.resolve("data"))),
-                lines::toString);
+        assertTrue(lines.contains("dataLogDir=" + directory.resolve("data")), lines::toString);
         assertFalse(Files.exists(directory.resolve("data/myid")));
     }
 
@@ -142,7 +140,7 @@ class ImageEntryIT {
                         "data/data.until-20260101-120000/version-2/dataLogDir", log),
                 "print-cmd");
         assertTrue(lines.contains("dataLogDir=" + directory.resolve("datalog")), lines::toString);
-        assertFalse(lines.contains("plugin.storage=files"));
+
         assertEquals(List.of(directory.resolve("datalog/mapdb-1")), Distribution.list(directory.resolve("datalog")));
     }
 

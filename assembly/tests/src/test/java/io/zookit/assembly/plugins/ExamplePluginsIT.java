@@ -322,7 +322,7 @@ class ExamplePluginsIT {
         }
         Server.writeConfiguration(home, Ports.free(), with("encrypted+mapdb"));
         tool("convert", "mapdb:" + home.resolve("data"), config).expect(0, "without the codec encrypted remains in");
-        tool("check-config", config).expect(0, "remains in " + home.resolve("data/mapdb-1"));
+        tool("check-config", config).expect(0, "remains in " + home.resolve("data/data.until-"));
         assertRefused(home, "mapdb", "plugin.storage=encrypted+mapdb");
         try (Server server = Server.start(made, home, with("encrypted+mapdb"))) {
             try (Client client = Client.connect(server)) {

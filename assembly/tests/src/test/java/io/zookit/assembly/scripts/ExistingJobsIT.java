@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
@@ -79,12 +78,9 @@ class ExistingJobsIT {
                     .expect(0, "STOPPED");
             assertEquals(143, apache.process().exitCode());
         }
-        try (Running refused = Server.refused(distribution, directory)) {
-            assertEquals(3, refused.exitCode(), refused.text());
-        }
         String unconverted =
                 ToolRun.tool(directory, Map.of(), "check-config", file).text();
-        assertTrue(unconverted.contains("would not start") && !unconverted.contains("no longer updated"), unconverted);
+        assertTrue(unconverted.contains("would start") && !unconverted.contains("no longer updated"), unconverted);
         ToolRun.tool(directory, Map.of(), "convert", "files:" + data, "mapdb:" + data)
                 .expect(0, "version-2 will no longer be updated");
         ToolRun.tool(directory, Map.of(), "check-config", file).expect(0, "version-2 is no longer updated");

@@ -128,7 +128,13 @@ class OldNamesIT {
         assertTrue(refused.contains("already exists at " + data), refused);
         assertTrue(Files.exists(kept));
         List<Path> copies = new ArrayList<>();
-        for (String name : List.of("version-2.bak", "version-2-1", "mapdb-1.until-20260101-120000", "copy-20260101")) {
+        for (String name : List.of(
+                "version-2.bak",
+                "backup-1",
+                "old-version-2",
+                "version-2-1",
+                "mapdb-1.until-20260101-120000",
+                "copy-20260101")) {
             copies.add(
                     Files.writeString(Files.createDirectory(data.resolve(name)).resolve("log.1"), ""));
         }

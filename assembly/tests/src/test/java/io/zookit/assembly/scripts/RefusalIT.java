@@ -26,7 +26,7 @@ class RefusalIT {
         Files.write(theirs.resolve("log.1"), new byte[] {'Z', 'K', 'L', 'G'});
         // What the first refusal leaves behind must not be taken for data of ours by the second.
         for (int attempt = 0; attempt < 2; attempt++) {
-            try (Running server = Server.refused(distribution, directory)) {
+            try (Running server = Server.refused(distribution, directory, "plugin.storage=mapdb")) {
                 assertEquals(3, server.exitCode(), server.text());
                 assertTrue(server.text().contains(theirs.toString()), server.text());
             }

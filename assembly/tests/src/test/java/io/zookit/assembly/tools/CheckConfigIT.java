@@ -117,19 +117,19 @@ class CheckConfigIT {
 
     /** Opening a storage would truncate the write that the running server has in progress. */
     @Test
-    void theFilesOfARunningServerAreNotOpened() throws Exception {
+    void theFilesOfARunningServerAreNotChanged() throws Exception {
         Path log = Files.createDirectories(directory.resolve("data/version-2")).resolve("log.1");
         Files.writeString(log, "ZK");
         Files.createFile(
                 Files.createDirectories(directory.resolve("data/mapdb-1")).resolve("log.1"));
         try (ServerSocket running = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String text = check(
-                    0,
+                    2,
                     List.of(
                             "plugin.storage=files",
                             "clientPortAddress=" + running.getInetAddress().getHostAddress(),
                             "clientPort=" + running.getLocalPort()));
-            assertTrue(text.contains("They were not compared"), text);
+            assertTrue(text.contains("would serve an empty tree"), text);
         }
         assertEquals("ZK", Files.readString(log));
     }

@@ -87,7 +87,7 @@ class ToolIT {
             assertTrue(running.endsWith("a server would start"), running);
         }
         Path configuration = Server.writeConfiguration(directory, Ports.free());
-        try (Running refused = Server.refused(DISTRIBUTION, directory)) {
+        try (Running refused = Server.refused(DISTRIBUTION, directory, "plugin.storage=mapdb")) {
             assertEquals(3, refused.exitCode(), refused.text());
             assertTrue(refused.text().contains("zkTool.sh convert"), refused.text());
         }

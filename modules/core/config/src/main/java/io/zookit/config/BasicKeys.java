@@ -187,7 +187,8 @@ final class BasicKeys {
                     TEXT,
                     PluginDefaults.STORAGE,
                     "The storage plugin: mapdb, files (ZooKeeper's file formats), memory, or one that you"
-                            + " have installed. Storage codecs precede it, as in encrypted+mapdb."),
+                            + " have installed. Storage codecs precede it, as in encrypted+mapdb."
+                            + " If unset, existing data selects mapdb or files."),
             file(
                     "plugin.storageWrappers",
                     text("ids, separated by commas"),

@@ -120,6 +120,24 @@ public final class Config {
         return new Config(written, systemProperties, errors, errors.isEmpty(), embedded);
     }
 
+    /** Returns a copy in which a plugin kind has another default, which applies unless {@code plugin.<kind>} is set. */
+    public Config withDefaultPlugin(String kind, String id) {
+        ConfigEntry entry = new ConfigEntry("plugin." + kind, id, new Origin.Default());
+        if (entries.containsKey(entry.key())) {
+            return this;
+        }
+        Map<String, ConfigEntry> merged = new LinkedHashMap<>(entries);
+        merged.put(entry.key(), entry);
+        return new Config(
+                this,
+                merged,
+                values,
+                problems,
+                embedded.isEmpty()
+                        ? embedded
+                        : Stream.concat(embedded.stream(), Stream.of(entry)).toList());
+    }
+
     /**
      * Reads this configuration's file again, with the same system properties. Returns empty if the configuration was
      * not read from a file.

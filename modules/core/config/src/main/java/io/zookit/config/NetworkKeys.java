@@ -307,7 +307,7 @@ final class NetworkKeys {
                     "limits.enforceRates",
                     OWN_SWITCH,
                     false,
-                    "Refuses requests above limits.path.N and limits.user.N with ThrottledOp (-127)."
+                    "Refuses requests above limits.path.N and limits.user.N with APIError (-100), or with ThrottledOp (-127) for Zookit's client."
                             + " Otherwise they are executed, counted, and logged once a minute."),
             prefixed("maxResponseCacheSize", COUNT, 400, "The number of cached getData responses.")
                     .without("getData responses need no cache"),

@@ -3,6 +3,7 @@ package io.zookit.config;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,6 +19,10 @@ final class UnusedKeys {
     /** An unknown key for a store would leave another store in effect, which may admit other peers. */
     private static final Pattern STORE = Pattern.compile("(?i).*(key|trust)[._-]?store.*");
 
+    /** The keys that enable TLS on a port, also as the settings of a plugin. */
+    private static final Pattern TLS =
+            Pattern.compile("(?i).*(secureClientPort|portUnification|sslQuorum|forceHttps|httpsPort|client\\.secure)");
+
     private UnusedKeys() {}
 
     static List<Problem> find(Collection<ConfigEntry> entries, Set<String> pluginAliases, boolean strict) {
@@ -25,12 +30,16 @@ final class UnusedKeys {
         for (ConfigEntry entry : entries) {
             Optional<Key> known = KeyCatalogue.find(entry.key());
             if (isUnknown(entry.key(), pluginAliases)) {
-                problems.add(unknown(entry, pluginAliases, strict));
+                problems.add(
+                        unknown(entry, pluginAliases, strict, entries.stream().anyMatch(UnusedKeys::enablesTls)));
             }
             if (known.isEmpty() || pluginAliases.contains(entry.key())) {
                 continue;
             }
-            if (known.get().effect() == Effect.PLUGIN) {
+            if (isTrue(entry, "emulate353TTLNodes")
+                    && entries.stream().anyMatch(other -> isTrue(other, "extendedTypesEnabled"))) {
+                problems.add(Problem.error(entry, known.get().reason() + ". Then remove this key."));
+            } else if (known.get().effect() == Effect.PLUGIN) {
                 problems.add(Problem.note(entry, "has no effect here, because no chosen plugin has this setting."));
             } else if (known.get().effect() == Effect.NONE && !isExpected(entry, known.get())) {
                 problems.add(ignored(entry, known.get()));
@@ -62,7 +71,7 @@ final class UnusedKeys {
         return requested ? Problem.warning(entry, text) : Problem.note(entry, text);
     }
 
-    private static Problem unknown(ConfigEntry entry, Set<String> pluginAliases, boolean strict) {
+    private static Problem unknown(ConfigEntry entry, Set<String> pluginAliases, boolean strict, boolean hasTls) {
         List<String> names = new ArrayList<>(KeyCatalogue.names());
         names.addAll(pluginAliases);
         String question = SyntaxHint.inKey(entry.key())
@@ -77,7 +86,8 @@ final class UnusedKeys {
         // A client in the same process may read such a property.
         boolean isForClient =
                 entry.origin() instanceof Origin.SystemProperty && entry.key().equals("ssl.keyStore.keyLocation");
-        if (STORE.matcher(entry.key() + " " + nearest.orElse("")).matches()
+        if (hasTls
+                && STORE.matcher(entry.key() + " " + nearest.orElse("")).matches()
                 && !entry.value().isEmpty()
                 && !isForClient) {
             return Problem.error(
@@ -90,5 +100,14 @@ final class UnusedKeys {
                         reported,
                         "unknown key." + (question.isEmpty() ? " Remove it, or set config.strict=false." : question))
                 : Problem.warning(reported, "unknown key, ignored." + question);
+    }
+
+    private static boolean isTrue(ConfigEntry entry, String key) {
+        return entry.key().equals(key) && entry.value().equalsIgnoreCase("true");
+    }
+
+    private static boolean enablesTls(ConfigEntry entry) {
+        return TLS.matcher(entry.key()).matches()
+                && !List.of("", "0", "-1", "false").contains(entry.value().toLowerCase(Locale.ROOT));
     }
 }

@@ -475,14 +475,13 @@ class ConfigTest {
     }
 
     @Test
-    void anUnknownKeyForAStoreIsAnError() {
+    void anUnknownKeyForAStoreIsAnErrorOnlyWithTls() {
         for (String key :
                 List.of("ssl.server.truststore.location", "ssl.clients.keyStore.location", "ssl.trust_store")) {
-            assertEquals(
-                    1,
-                    Problem.errorsOf(parse(BASE + key + "=/ca.pem\n").unusedKeys(Set.of()))
-                            .size(),
-                    key);
+            for (String tls : List.of("secureClientPort=2281", "client.portUnification=true", "sslQuorum=true", "admin.forceHttps=true", "metricsProvider.httpsPort=7001")) {
+assertEquals(1, Problem.errorsOf(unused(key + "=/ca.pem\n" + tls)).size(), tls);
+}
+assertEquals(Problem.Severity.WARNING, unused(key + "=/ca.pem\nsslQuorum=false").get(0).severity());
         }
         assertEquals(
                 List.of(),
@@ -500,4 +499,9 @@ class ConfigTest {
                 .contains("the ids 1 and 257 have the same lowest byte"));
         assertFalse(parse(lines.formatted(259)).problems().toString().contains("lowest byte"));
     }
+
+@Test
+void aKeyWhoseOmissionWouldDeleteZnodesIsAnError() {
+assertEquals(1, Problem.errorsOf(unused("extendedTypesEnabled=true\nemulate353TTLNodes=true")).size());
+}
 }

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A storage that is locked and opened for a decision about its data. If it has a {@link Storage#lockedView}, no file changes
+ * A storage that is opened for a decision about its data, by the server or a tool.
+ * If it has a {@link Storage#lockedView}, no file changes
  * before {@link #openForWriting}. The caller closes the storage itself after this object. Not thread-safe.
  *
  * <p>An inspection may still create empty lock files. A storage wrapper or the engine of a byte storage may change
@@ -25,6 +26,7 @@ public final class InspectedData implements AutoCloseable {
     private final IntegrityOptions options;
     private Storage view;
     private final boolean isOpen;
+    private @Nullable StorageException openFailure;
     private final StoredValues values;
     private final byte[] snapshotFormat;
     private final long newestSnapshot;
@@ -37,13 +39,26 @@ public final class InspectedData implements AutoCloseable {
      * @throws StorageException if it cannot be opened for a reason other than damage
      */
     public InspectedData(Storage files, IntegrityOptions options) {
+        this(files, options, Optional.empty());
+    }
+
+    /** Like the constructor, but takes no lock if the storage has a {@link Storage#readOnlyView}. A server may then be running. */
+    public static InspectedData unlocked(Storage files, IntegrityOptions options) {
+        return new InspectedData(files, options, files.readOnlyView());
+    }
+
+    private InspectedData(Storage files, IntegrityOptions options, Optional<Storage> unlocked) {
         this.files = files;
         this.options = options;
         this.view = files;
         try {
-            Optional<Damage> unopened = open();
+            // The log of a running server grows, so its recorded position is read first.
+            Optional<StoredValues> early = unlocked.flatMap(present -> files.archive())
+                    .flatMap(StorageArchive::values)
+                    .map(store -> new StoredValues(store, files.location()));
+            Optional<Damage> unopened = open(unlocked);
             isOpen = unopened.isEmpty();
-            values = new StoredValues(valueStore(), files.location());
+            values = early.isPresent() ? early.get() : new StoredValues(valueStore(), files.location());
             snapshotFormat = StoredValues.snapshotFormat(valueStore());
             newestSnapshot = findNewestSnapshot();
             findings = unopened.map(List::of).orElseGet(() -> new IntegrityCheck(view, options).values(values));
@@ -53,13 +68,35 @@ public final class InspectedData implements AutoCloseable {
         }
     }
 
-    private Optional<Damage> open() {
+    private Optional<Damage> open(Optional<Storage> unlocked) {
         try {
-            view = files.lockedView().orElse(files);
+            view = unlocked.or(files::lockedView).orElse(files);
+            view.open();
+            return Optional.empty();
         } catch (StorageException failure) {
+            openFailure = failure;
             return Optional.of(Damage.of(Cost.STATE, failure));
         }
-        return new IntegrityCheck(view, options).open();
+    }
+
+    /** Returns the storage to read, or throws the {@link StorageException} that prevents opening it. */
+    public Storage requireStorage() {
+        if (openFailure != null) {
+            throw openFailure;
+        }
+        return view;
+    }
+
+    /** Returns false if the plugin has no view, so that opening it has made its {@link Storage#repairs}. */
+    public boolean isView() {
+        return view != files;
+    }
+
+    /** Returns whether there is no data, and no sign that there has been any. */
+    public boolean isEmpty() {
+        return lostState().isEmpty()
+                && view.log().lastZxid() == 0
+                && view.snapshots().zxids().isEmpty();
     }
 
     private ValueStore valueStore() {

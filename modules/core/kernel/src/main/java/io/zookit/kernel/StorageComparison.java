@@ -20,7 +20,7 @@ public final class StorageComparison {
     /** @param source the source in which the plugins of the other storages are discovered */
     public StorageComparison(Config config, PluginSource source, Surroundings surroundings) {
         comparison = new io.zookit.storage.StorageComparison(
-                config, other -> Plugins.loadStorage(other, source, surroundings));
+                config, other -> Plugins.loadStorage(other, source, surroundings), id -> true);
     }
 
     /** Returns the id of the storage that a configuration selects. */

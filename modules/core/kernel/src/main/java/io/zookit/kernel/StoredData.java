@@ -20,7 +20,7 @@ public record StoredData(Path folder, long newestName) {
 
     /** Returns the subdirectories that contain log or snapshot files, sorted by name. */
     public static List<StoredData> in(Path directory) throws IOException {
-        return of(io.zookit.storage.StoredData.in(directory));
+        return of(io.zookit.storage.StoredData.in(directory, id -> true));
     }
 
     /** Returns a storage's subdirectory of a data directory, or the data directory itself if there is none. */

@@ -67,6 +67,11 @@ public interface Machine {
         return null;
     }
 
+    /** Returns the name of the storage, such as {@code encrypted+mapdb}, or {@code null} if it is unknown. */
+    default @Nullable String storage() {
+        return null;
+    }
+
     /** Returns the server id of an ensemble member. Returns immediately. */
     default long serverId() {
         return 0;

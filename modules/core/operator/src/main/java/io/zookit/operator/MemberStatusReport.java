@@ -32,6 +32,7 @@ final class MemberStatusReport {
                 .set(Field.RELAY, facts.acceptsRelays() ? "true" : null)
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
                 .set(Field.COMMIT, facts.core().options.machine().commit())
+                .set(Field.STORAGE, facts.core().options.machine().storage())
                 .set(Field.ZXID, facts.lastZxid())
                 .set(
                         Field.CLIENTS,

@@ -5,6 +5,7 @@ import io.zookit.integrity.StateReader;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tree.BrokenSnapshotException;
@@ -39,10 +40,12 @@ public final class Recovery<S extends RecoveredSessions> {
     private final RecoveryProgress progress;
     private final ThreadFactory threads;
     private final Function<DataTree, S> newSessions;
+    private final RecoveryListener listener;
 
     private DigestComparison digests = new DigestComparison(true);
     private long digestsCountFrom;
     private boolean fromBlocks;
+    private boolean snapshotHasDigest;
 
     /**
      * Prepares a recovery.
@@ -57,6 +60,19 @@ public final class Recovery<S extends RecoveredSessions> {
             RecoveryProgress progress,
             ThreadFactory threads,
             Function<DataTree, S> newSessions) {
+        this(storage, treeOptions, clock, progress, threads, newSessions, new LoggingListener());
+    }
+
+    /** Prepares a recovery that reports its findings to a listener instead of the log. */
+    public Recovery(
+            Storage storage,
+            TreeOptions treeOptions,
+            ServerClock clock,
+            RecoveryProgress progress,
+            ThreadFactory threads,
+            Function<DataTree, S> newSessions,
+            RecoveryListener listener) {
+        this.listener = listener;
         this.storage = storage;
         this.treeOptions = treeOptions;
         this.clock = clock;
@@ -107,21 +123,61 @@ public final class Recovery<S extends RecoveredSessions> {
      */
     public Recovered<S> recover(SnapshotPreloader preloader) {
         long began = clock.monotonicMillis();
-        return SnapshotDigestCheck.recover(digestCheck -> recover(preloader, digestCheck, began));
+        return SnapshotDigestCheck.recover(
+                digestCheck -> recover(preloader.take(), Long.MAX_VALUE, digestCheck, began));
     }
 
-    private Recovered<S> recover(SnapshotPreloader preloader, SnapshotDigestCheck digestCheck, long began) {
+    /** Recovers the transactions up to a zxid, and those that the snapshot may contain. The rest of the log is only read. */
+    public Recovered<S> recoverUpTo(long lastZxid) {
+        long began = clock.monotonicMillis();
+        return SnapshotDigestCheck.recover(digestCheck -> recover(null, lastZxid, digestCheck, began));
+    }
+
+    /**
+     * Loads one snapshot without the log.
+     *
+     * @throws CorruptStorageException if it is corrupt
+     */
+    public Recovered<S> loadSnapshot(long zxid) {
+        long began = clock.monotonicMillis();
+        Base base = base(zxid, null, SnapshotDigestCheck.rejecting());
+        return result(base, clock.monotonicMillis() - began, began);
+    }
+
+    /** Applies the rest of the log to the tree and the sessions of this object's last result. */
+    public void replayRest(Recovered<S> state) {
+        try (LogReader reader = storage.log().read(state.tree().lastZxid())) {
+            while (reader.next()) {
+                int bytes = reader.record().remaining();
+                apply(
+                        state.tree(),
+                        state.sessions(),
+                        reader.zxid(),
+                        decode(storage, reader.zxid(), reader.record()),
+                        bytes);
+            }
+        }
+    }
+
+    /** Returns whether the loaded snapshot has recorded a digest. */
+    public boolean snapshotHasDigest() {
+        return snapshotHasDigest;
+    }
+
+    private Recovered<S> recover(
+            @Nullable SnapshotLoad preloaded, long lastZxid, SnapshotDigestCheck digestCheck, long began) {
+        listener.begins();
         digests = new DigestComparison(true);
         progress.begin(storage.log().lastZxid());
-        StateReader reader = new StateReader(
-                storage,
-                failure ->
-                        LOG.warn("A snapshot is corrupt or unreadable, trying an older one: {}", failure.getMessage()));
-        SnapshotLoad preloaded = preloader.take();
+        StateReader reader = new StateReader(storage, listener::skippedSnapshot);
         Base base = reader.loadSnapshot(zxid -> base(zxid, preloaded, digestCheck))
                 .orElseGet(() -> new Base(new DataTree(treeOptions), 0));
         long snapshotMillis = clock.monotonicMillis() - began;
-        replay(reader, base);
+        replay(reader, base, Math.max(lastZxid, digestsCountFrom), digestCheck);
+        return result(base, snapshotMillis, began);
+    }
+
+    private Recovered<S> result(Base base, long snapshotMillis, long began) {
         long lastZxid = base.tree.lastZxid();
         return new Recovered<>(
                 base.tree,
@@ -155,13 +211,11 @@ public final class Recovery<S extends RecoveredSessions> {
         progress.snapshot(zxid);
         SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid, digestCheck);
         fromBlocks = load.fromBlocks();
+        snapshotHasDigest = load.hasDigest();
         digestsCountFrom = load.exactFrom();
         digests.restart(load.isComparable(), 0);
         digestCheck.accepted().ifPresent(mismatch -> {
-            LOG.error(
-                    "Digest mismatch in the {}. Using it, because its checksums are valid and no older snapshot can replace it."
-                            + " The data or the digest is wrong; see \"Digest mismatch\" in the runbook",
-                    mismatch);
+            listener.acceptedMismatch(mismatch);
             digests.restart(false, zxid);
         });
         Base base = new Base(load.tree, zxid);
@@ -180,21 +234,36 @@ public final class Recovery<S extends RecoveredSessions> {
         }
     }
 
-    private void replay(StateReader reader, Base base) {
+    private void replay(StateReader reader, Base base, long lastZxid, SnapshotDigestCheck digestCheck) {
         try (RecoveryApplier work = new RecoveryApplier(threads)) {
-            reader.replay((zxid, record) -> {
-                int bytes = record.remaining();
-                LoggedTxn logged = decode(zxid, record);
-                work.add(() -> replay(base, zxid, logged, bytes), 1, bytes);
-                base.replayed++;
-                base.replayedBytes += bytes;
-                progress.transaction(zxid);
-            });
+            try {
+                reader.replay((zxid, record) -> {
+                    if (zxid <= lastZxid) {
+                        submit(work, base, zxid, record);
+                    }
+                });
+            } catch (StorageException failure) {
+                // The next attempt uses the rejected snapshot, which may not need this part of the log.
+                if (!failure.isDamage() || (digestCheck.hasRejected() && failure instanceof CorruptStorageException)) {
+                    throw failure;
+                }
+                listener.damagedLog(failure);
+            }
             work.finish();
         }
     }
 
-    private LoggedTxn decode(long zxid, ByteBuffer record) {
+    private void submit(RecoveryApplier work, Base base, long zxid, ByteBuffer record) {
+        int bytes = record.remaining();
+        LoggedTxn logged = decode(storage, zxid, record);
+        work.add(() -> apply(base.tree, base.sessions, zxid, logged, bytes), 1, bytes);
+        base.replayed++;
+        base.replayedBytes += bytes;
+        progress.transaction(zxid);
+    }
+
+    /** Decodes a log record, or throws a {@link CorruptStorageException}. */
+    public static LoggedTxn decode(Storage storage, long zxid, ByteBuffer record) {
         try {
             return TxnCodec.read(new JuteReader(record));
         } catch (WireFormatException malformed) {
@@ -203,22 +272,42 @@ public final class Recovery<S extends RecoveredSessions> {
         }
     }
 
-    private void replay(Base base, long zxid, LoggedTxn logged, int recordBytes) {
-        Outcome outcome = base.tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
-        base.sessions.replayed(logged.header(), logged.txn(), recordBytes, outcome);
-        compareDigest(zxid, logged.digest(), base.tree.digest());
+    private void apply(DataTree tree, S sessions, long zxid, LoggedTxn logged, int recordBytes) {
+        Outcome outcome = tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
+        sessions.replayed(logged.header(), logged.txn(), recordBytes, outcome);
+        LoggedTxn.Digest recorded = logged.digest();
+        if (recorded != null
+                && recorded.version() == LoggedTxn.Digest.CURRENT_VERSION
+                && treeOptions.digestEnabled()
+                && zxid >= digestsCountFrom) {
+            long computed = tree.digest();
+            listener.compared(zxid, recorded.value(), computed, digests.diverges(zxid, recorded, computed));
+        }
     }
 
-    private void compareDigest(long zxid, LoggedTxn.@Nullable Digest recorded, long computed) {
-        if (recorded != null
-                && treeOptions.digestEnabled()
-                && zxid >= digestsCountFrom
-                && digests.diverges(zxid, recorded, computed)) {
+    private static final class LoggingListener implements RecoveryListener {
+        @Override
+        public void skippedSnapshot(StorageException failure) {
+            LOG.warn("A snapshot is corrupt or unreadable, trying an older one: {}", failure.getMessage());
+        }
+
+        @Override
+        public void acceptedMismatch(String mismatch) {
             LOG.error(
-                    "digest mismatch after {}: logged {}, computed {}. The recovered data differs from the data at the time of that transaction",
-                    Zxid.text(zxid),
-                    recorded.value(),
-                    computed);
+                    "Digest mismatch in the {}. Using it, because its checksums are valid and no older snapshot can replace it."
+                            + " The data or the digest is wrong; see \"Digest mismatch\" in the runbook",
+                    mismatch);
+        }
+
+        @Override
+        public void compared(long zxid, long recorded, long computed, boolean diverged) {
+            if (diverged) {
+                LOG.error(
+                        "digest mismatch after {}: logged {}, computed {}. The recovered data differs from the data at the time of that transaction",
+                        Zxid.text(zxid),
+                        recorded,
+                        computed);
+            }
         }
     }
 }

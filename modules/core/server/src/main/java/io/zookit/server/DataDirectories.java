@@ -1,8 +1,10 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.Mode;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.StorageComparison;
+import io.zookit.storage.Directories;
+import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -10,8 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
 /** Validates the data directories before anything is written to them. */
 final class DataDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectories.class);
-
-    /** The subdirectory in which Apache ZooKeeper stores its log and snapshots. */
-    private static final String APACHE_DATA = "version-2";
 
     /** The only storage plugin that needs no directory. */
     private static final String IN_MEMORY = "memory";
@@ -37,22 +34,17 @@ final class DataDirectories {
 
     private DataDirectories() {}
 
-    /**
-     * Validates the directories and creates missing ones.
-     *
-     * @throws DataDirectoryException if one cannot be used
-     */
-    static void prepare(Config config) {
-        for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
-            if (!Files.isDirectory(directory) && config.dataDirAutocreate()) {
+    /** Creates the missing directories, which have been validated. */
+    static void create(Config config) {
+        for (Path directory : Directories.of(config)) {
+            if (!Files.isDirectory(directory)) {
                 create(directory);
             }
-            validate(config, directory);
         }
     }
 
     /**
-     * Validates the directories like {@link #prepare}, but creates nothing.
+     * Validates the directories, and creates nothing.
      *
      * @throws DataDirectoryException if one cannot be used
      */
@@ -75,15 +67,16 @@ final class DataDirectories {
             throw new DataDirectoryException(
                     directory.toAbsolutePath() + " does not exist, and datadir.autocreate=false. " + remedy(config));
         }
-        if (!Files.isWritable(directory)) {
+        if (!Files.isWritable(directory) && !hasWritableLogFolder(config, directory)) {
             throw new DataDirectoryException(directory.toAbsolutePath()
                     + " is not writable by this user. Change its owner or mode, or set "
                     + (directory.equals(config.dataDir()) ? "dataDir." : "dataLogDir."));
         }
         if (!config.dataDirAutocreate()
                 && keepsFiles(config)
-                && !holdsFolders(directory)
-                && !Files.exists(directory.resolve(StorageOwnership.FILE))) {
+                && !holdsFolders(config, directory)
+                && (StorageOwnership.isStandard(StorageSelection.name(config))
+                        || !Files.exists(directory.resolve(StorageOwnership.FILE)))) {
             throw new DataDirectoryException(directory.toAbsolutePath()
                     + " contains no storage directory, and datadir.autocreate=false. The volume may not be mounted. "
                     + remedy(config));
@@ -94,10 +87,10 @@ final class DataDirectories {
     private static String remedy(Config config) {
         String folders = Stream.of(config.dataDir(), config.dataLogDir())
                 .distinct()
-                .map(directory -> " \"" + directory.toAbsolutePath().resolve(APACHE_DATA) + "\"")
+                .map(directory -> " \"" + directory.toAbsolutePath().resolve(StoredData.APACHE_FOLDER) + "\"")
                 .collect(Collectors.joining());
         return "Mount the volume, or correct dataDir or dataLogDir. "
-                + (config.ensemble().members().isEmpty()
+                + (config.mode() == Mode.STANDALONE
                         ? "For a new server, run bin/zkServer-initialize.sh."
                         : "To start this member without data, run: mkdir -p" + folders);
     }
@@ -125,9 +118,14 @@ final class DataDirectories {
      * Returns whether a directory has a subdirectory for any storage plugin. The selected plugin may change between
      * starts.
      */
-    private static boolean holdsFolders(Path directory) {
+    private static boolean holdsFolders(Config config, Path directory) {
+        // The server's own marker must not let a standalone server start empty.
+        boolean isMarked = config.mode() == Mode.STANDALONE
+                && Files.exists(RollbackMarker.in(directory))
+                && !StorageSelection.name(config).equals(StoredData.FILES);
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(Files::isDirectory)
+                    .filter(entry -> !(isMarked && entry.endsWith(StoredData.APACHE_FOLDER)))
                     .map(entry -> String.valueOf(entry.getFileName()))
                     .anyMatch(name -> !name.startsWith(".") && !NO_STORAGE.contains(name));
         } catch (IOException unreadable) {
@@ -144,60 +142,6 @@ final class DataDirectories {
         }
     }
 
-    /**
-     * Fails startup if the server would ignore another storage plugin's data, either by starting empty or by serving
-     * older data.
-     *
-     * @param storage the selected storage, already open
-     * @throws DataDirectoryException if another storage has data, and the selected one has no data or older data
-     */
-    static void refuseForeignData(Config config, Storage storage, StorageComparison comparison) {
-        boolean ownData =
-                storage.log().lastZxid() != 0 || !storage.snapshots().zxids().isEmpty();
-        try {
-            if (!ownData) {
-                refuseAnyData(config, storage.location());
-            }
-            List<String> newer = comparison.newerThan(storage);
-            if (!newer.isEmpty()) {
-                throw new DataDirectoryException(
-                        String.join("\n", newer) + ". This server would serve the older data, so it does not start.");
-            }
-        } catch (IOException unreadable) {
-            throw new DataDirectoryException(
-                    config.dataDir().toAbsolutePath() + " cannot be searched for data: " + unreadable);
-        }
-    }
-
-    /**
-     * Fails if any other storage has data. Called if the selected storage is empty.
-     *
-     * @param location the location of the selected storage
-     */
-    static void refuseAnyData(Config config, String location) throws IOException {
-        String own = StorageSelection.name(config);
-        List<Path> ownPaths =
-                StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(own);
-        for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
-            for (StoredData foreign : Files.isDirectory(directory) ? StoredData.in(directory) : List.<StoredData>of()) {
-                if (foreign.storage().equals(own) || ownPaths.contains(foreign.folder())) {
-                    // Skip the selected storage's own directory: even an empty storage may already have created a file.
-                    continue;
-                }
-                throw new DataDirectoryException(
-                        foreign.folder().toAbsolutePath() + " holds the data of "
-                                + (foreign.folder().endsWith(APACHE_DATA)
-                                        ? "an Apache ZooKeeper server"
-                                        : "another storage")
-                                + ", and "
-                                + location
-                                + " contains none for the selected storage. Starting would serve an empty tree, so this server does not"
-                                + " start. Either select the storage that reads the data (plugin.storage=files for Apache's), or"
-                                + " convert the data (bin/zkTool.sh convert), or move that directory out of dataDir to start empty.");
-            }
-        }
-    }
-
     /** Records the open storage as the owner of the directories. A full disk must not keep the server from starting. */
     static void claim(Config config, Storage storage) {
         try {
@@ -210,28 +154,32 @@ final class DataDirectories {
         }
     }
 
-    /** Returns a warning for each {@code version-2} directory that still has data although another storage is in use. */
-    static List<String> outdatedApacheData(Config config) {
-        List<String> warnings = new ArrayList<>();
+    /** Like ZooKeeper, a server writes only to its storage's directory in a separate {@code dataLogDir}. */
+    private static boolean hasWritableLogFolder(Config config, Path directory) {
         try {
-            String storage = StorageSelection.name(config);
-            List<Path> own =
-                    StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(storage);
-            for (Path directory : new LinkedHashSet<>(List.of(config.dataDir(), config.dataLogDir()))) {
-                Path folder = directory.resolve(APACHE_DATA);
-                if (!own.isEmpty()
-                        && !own.contains(folder)
-                        && Files.isDirectory(folder)
-                        && !new StoredData(folder, 0).files().isEmpty()) {
-                    warnings.add(
-                            folder + " is no longer updated, because the storage is " + storage
-                                    + ". A backup job that copies it saves outdated data."
-                                    + " Switch such jobs to bin/zkTool.sh backup, and move the directory away; a rollback does not need it");
-                }
-            }
+            return !directory.equals(config.dataDir())
+                    && StorageOwnership.read(config).paths(StorageSelection.name(config)).stream()
+                            .anyMatch(path -> path.startsWith(directory) && Files.isWritable(path));
         } catch (IOException unreadable) {
-            warnings.add("Cannot check for an outdated " + APACHE_DATA + " directory: " + unreadable);
+            throw unsearchable(config, unreadable);
         }
-        return warnings;
+    }
+
+    static DataDirectoryException unsearchable(Config config, IOException cause) {
+        return new DataDirectoryException(config.dataDir().toAbsolutePath() + " cannot be searched for data: " + cause);
+    }
+
+    /** Updates the {@link RollbackMarker}. A full disk must not keep the server from starting. */
+    static void updateRollbackMarker(Config config) {
+        try {
+            if (keepsFiles(config) && !config.flag("shadow.enabled")) {
+                RollbackMarker.update(config);
+            }
+        } catch (IOException unwritable) {
+            LOG.warn(
+                    "Cannot update {}: {}. Without it, Apache ZooKeeper would start empty in this directory; the next startup retries",
+                    RollbackMarker.in(config.dataDir()),
+                    unwritable.toString());
+        }
     }
 }

@@ -6,7 +6,6 @@ import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
 import io.zookit.node.Node;
 import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.thread.Workers;
 import io.zookit.server.repair.DirectorySite;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
@@ -15,7 +14,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Records the durable position of the log, and runs the {@link Scrubber} slowly enough that clients do not notice it. While a
  * member waits for its repair, reads its files again.
  */
-final class IntegrityJob implements JobRunner.Job {
+final class IntegrityJob implements BackgroundJob.Task {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
 
     private static final String INTERVAL_KEY = "repair.checkIntervalSeconds";
@@ -55,7 +53,6 @@ final class IntegrityJob implements JobRunner.Job {
     private final long intervalMillis;
     private final boolean adaptive;
 
-    private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean stopped;
     private long nextSaveMillis;
     private long nextCheckMillis;
@@ -88,20 +85,16 @@ final class IntegrityJob implements JobRunner.Job {
         this.nextCheckMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
     }
 
-    void start(Workers workers) {
-        worker = workers.begin("integrity", this);
+    @Override
+    public void cancel() {
+        stopped = true;
     }
 
-    /** Aborts the check, and records the final position. Call after the pipeline is closed. */
-    void stop() {
-        stopped = true;
-        JobRunner.Worker current = worker;
-        if (current != null) {
-            current.wake();
-            current.join();
-            if (hasSameDirectories()) {
-                repair.savePosition(true);
-            }
+    /** Records the final position. The pipeline must be closed. */
+    @Override
+    public void finish() {
+        if (hasSameDirectories()) {
+            repair.savePosition(true);
         }
     }
 

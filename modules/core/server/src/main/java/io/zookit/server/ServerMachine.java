@@ -170,6 +170,11 @@ final class ServerMachine implements Machine {
     }
 
     @Override
+    public String storage() {
+        return StorageSelection.name(config);
+    }
+
+    @Override
     public long serverId() {
         return identity.serverId();
     }

@@ -11,6 +11,7 @@ import io.zookit.node.NodeOptions;
 import io.zookit.operator.ConfigReloader;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.storage.StorageSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,11 @@ final class ServerReloader implements ConfigReloader {
         if (file.isEmpty()) {
             return ReloadReport.failed("The server was not started with a configuration file.");
         }
-        Config read = file.get();
+        // A storage that the data has selected is no change of the file.
+        Config read = before.entry(StorageSelection.KEY)
+                .filter(entry -> !StorageSelection.isExplicit(before))
+                .map(selected -> file.get().withDefaultPlugin("storage", selected.value()))
+                .orElse(file.get());
         List<Problem> problems =
                 StartupCheck.ofConfiguration(read, plugins.loaded()).problems();
         ConfigChanges changes = new ConfigChanges(before, read);

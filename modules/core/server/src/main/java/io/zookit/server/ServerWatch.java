@@ -22,23 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ThreadFactory;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The monitoring and management view of a server, available from startup through shutdown. Thread-safe. */
 final class ServerWatch implements WatchedServer {
     private final RecoveryProgress recovery = new RecoveryProgress();
-    private volatile @Nullable Inspection inspection;
-    private volatile @Nullable EnsembleStatusCommand ensembleStatus;
-    private volatile @Nullable StateAccess state;
-    private volatile HistoryJobs history = HistoryJobs.OMITTED;
-    private volatile @Nullable InProcessTransport inProcess;
-    private volatile @Nullable LongSupplier changeCount;
+    private volatile @Nullable Serving serving;
     private volatile List<PluginPages> pages = List.of();
-    private volatile Supplier<DataState> dataState = () -> DataState.OK;
     /** The final liveness result, set when the server stops serving: whether the stop was requested, and its reason. */
     private volatile @Nullable Health end;
 
@@ -52,13 +43,27 @@ final class ServerWatch implements WatchedServer {
         pages = all;
     }
 
+    /** The components of a server that accepts clients. */
+    record Serving(Node node, InProcessTransport clients, HistoryJobs history, EnsembleStatusCommand status) {}
+
     /** Records that the server accepts clients. From now on, queries are delegated to the pipeline. */
-    void serves(Node node, InProcessTransport clients, ThreadFactory probeThreads) {
-        ensembleStatus = new EnsembleStatusCommand(node, probeThreads);
-        state = node.operators().administration;
-        inProcess = clients;
-        inspection = node.operators().inspection;
-        changeCount = node::changeCount;
+    void serves(Serving components) {
+        serving = components;
+    }
+
+    private @Nullable Inspection inspection() {
+        Serving current = serving;
+        return current == null ? null : current.node().operators().inspection;
+    }
+
+    /** Returns the components, unless the server is starting or has stopped. */
+    private Optional<Serving> active() {
+        return end == null ? Optional.ofNullable(serving) : Optional.empty();
+    }
+
+    /** The ACLs that protect the access to the data are part of that data. */
+    private Optional<Serving> trusted() {
+        return active().filter(current -> current.node().dataState().isTrusted());
     }
 
     /**
@@ -78,7 +83,7 @@ final class ServerWatch implements WatchedServer {
         if (ended != null) {
             throw new ServerBusyException(ended.reason());
         }
-        Inspection running = inspection;
+        Inspection running = inspection();
         return running == null ? List.of() : running.metrics();
     }
 
@@ -88,7 +93,7 @@ final class ServerWatch implements WatchedServer {
         if (ended != null) {
             return ended;
         }
-        return new Health(true, inspection == null ? recovery.text() : "running");
+        return new Health(true, serving == null ? recovery.text() : "running");
     }
 
     @Override
@@ -97,8 +102,8 @@ final class ServerWatch implements WatchedServer {
         if (ended != null) {
             return new Health(false, ended.reason());
         }
-        Inspection running = inspection;
-        DataState data = dataState.get();
+        Inspection running = inspection();
+        DataState data = active().map(current -> current.node().dataState()).orElse(DataState.OK);
         if (data.awaitsRepair()) {
             return new Health(false, "this member has " + data.text() + " data and is waiting for its repair");
         }
@@ -107,7 +112,7 @@ final class ServerWatch implements WatchedServer {
 
     @Override
     public List<Command> commands() {
-        Inspection running = inspection;
+        Inspection running = inspection();
         if (running == null) {
             return List.of();
         }
@@ -118,38 +123,26 @@ final class ServerWatch implements WatchedServer {
 
     @Override
     public CommandAnswer run(String command, Map<String, String> parameters) {
-        Inspection running = inspection;
-        EnsembleStatusCommand status = ensembleStatus;
-        if (running == null || status == null || end != null) {
-            return Inspection.notServing();
-        }
-        return command.equals(EnsembleStatusCommand.NAME) ? status.run() : running.run(command, parameters);
+        return active().map(current -> command.equals(EnsembleStatusCommand.NAME)
+                        ? current.status().run()
+                        : current.node().operators().inspection.run(command, parameters))
+                .orElseGet(Inspection::notServing);
     }
 
     @Override
     public OptionalLong changeCount() {
-        LongSupplier count = changeCount;
-        return count == null || end != null ? OptionalLong.empty() : OptionalLong.of(count.getAsLong());
+        return active().map(current -> OptionalLong.of(current.node().changeCount()))
+                .orElse(OptionalLong.empty());
     }
 
     @Override
     public Optional<StateAccess> state() {
-        // The ACLs that protect this access are part of the data.
-        return end == null && dataState.get().isTrusted() ? Optional.ofNullable(state) : Optional.empty();
-    }
-
-    void setDataState(Supplier<DataState> source) {
-        dataState = source;
-    }
-
-    /** Sets the history of the opened storage. */
-    void setHistory(HistoryJobs jobs) {
-        history = jobs;
+        return trusted().map(current -> current.node().operators().administration);
     }
 
     @Override
     public Optional<HistoryAccess> history() {
-        return state().isPresent() ? history.access() : Optional.empty();
+        return trusted().flatMap(current -> current.history().access());
     }
 
     @Override
@@ -159,10 +152,8 @@ final class ServerWatch implements WatchedServer {
 
     @Override
     public Connection connect(PeerFacts peer, ByteReceiver answers) {
-        InProcessTransport clients = inProcess;
-        if (clients == null || end != null) {
-            throw new ServerBusyException(readiness().reason());
-        }
-        return clients.connect(peer, answers);
+        return active().orElseThrow(() -> new ServerBusyException(readiness().reason()))
+                .clients()
+                .connect(peer, answers);
     }
 }

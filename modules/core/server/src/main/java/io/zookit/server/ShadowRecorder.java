@@ -2,27 +2,22 @@ package io.zookit.server;
 
 import io.zookit.node.Node;
 import io.zookit.persistence.DigestComparison;
-import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.thread.Workers;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.ServerBusyException;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Adds the results of a shadow's digest comparisons to its {@link ShadowRecord}. */
-final class ShadowRecorder implements JobRunner.Job {
+final class ShadowRecorder implements BackgroundJob.Task {
     private static final Logger LOG = LoggerFactory.getLogger(ShadowRecorder.class);
     private static final long INTERVAL_MILLIS = 1_000;
 
     private final Path dataDirectory;
     private final Node node;
     private final ServerClock clock;
-    private volatile JobRunner.@Nullable Worker worker;
-    private volatile boolean stopped;
     private long recordedMatches;
     private boolean failing;
 
@@ -32,24 +27,14 @@ final class ShadowRecorder implements JobRunner.Job {
         this.clock = clock;
     }
 
-    void start(Workers workers) {
-        LOG.info("This server is a shadow: it never votes, and it refuses all writes");
-        worker = workers.begin("shadow-record", this);
-    }
-
-    /** Records the last results. Call before the pipeline is closed. */
-    void stop() {
-        stopped = true;
-        JobRunner.Worker current = worker;
-        if (current != null) {
-            current.wake();
-            current.join();
-        }
+    /** Records the last results. The pipeline must still be open. */
+    @Override
+    public void finish() {
+        work();
     }
 
     @Override
     public long work() {
-        boolean last = stopped;
         try {
             DigestComparison.Totals totals = node.digestTotals().orElse(null);
             if (totals != null) {
@@ -71,6 +56,6 @@ final class ShadowRecorder implements JobRunner.Job {
             }
             failing = true;
         }
-        return last ? JobRunner.OVER : INTERVAL_MILLIS;
+        return INTERVAL_MILLIS;
     }
 }

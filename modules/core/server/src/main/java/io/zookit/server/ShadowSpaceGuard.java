@@ -2,19 +2,17 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.thread.Workers;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stops a shadow long before its volume is full, because a member may share that volume. A shadow cannot refuse the leader's snapshot or
  * transactions, so the free space is polled.
  */
-final class ShadowSpaceGuard implements JobRunner.Job {
+final class ShadowSpaceGuard implements BackgroundJob.Task {
     private static final String KEY = "limits.freeSpaceFloorBytes";
     private static final long FLOOR_BYTES_MIN = 256 << 20;
     private static final long INTERVAL_MILLIS = 100;
@@ -26,8 +24,6 @@ final class ShadowSpaceGuard implements JobRunner.Job {
     private final LongSupplier usedBytes;
     private long floorBytes;
     private int polls;
-    private volatile JobRunner.@Nullable Worker worker;
-    private volatile boolean stopped;
 
     ShadowSpaceGuard(Config config, Consumer<RuntimeException> full) {
         this(
@@ -52,25 +48,10 @@ final class ShadowSpaceGuard implements JobRunner.Job {
         }
     }
 
-    void start(Workers workers) {
-        worker = workers.begin("shadow-space", this);
-    }
-
-    void stop() {
-        stopped = true;
-        JobRunner.Worker current = worker;
-        if (current != null) {
-            current.wake();
-            current.join();
-        }
-    }
-
     @Override
     public long work() {
         long bytes = measure();
-        if (stopped) {
-            return JobRunner.OVER;
-        } else if (bytes < floorBytes) {
+        if (bytes < floorBytes) {
             full.accept(tooLittle(bytes));
             return JobRunner.OVER;
         }

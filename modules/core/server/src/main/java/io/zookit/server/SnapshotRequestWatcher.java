@@ -1,17 +1,14 @@
 package io.zookit.server;
 
 import io.zookit.model.Zxid;
-import io.zookit.persistence.JobRunner;
-import io.zookit.pipeline.thread.Workers;
 import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes the snapshots that {@code zkTool.sh purge --reclaim} requests through a {@link SnapshotRequestFile}. */
-final class SnapshotRequestWatcher implements JobRunner.Job {
+final class SnapshotRequestWatcher implements BackgroundJob.Task {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequestWatcher.class);
 
     /** The tool withdraws its request after 10 seconds. Polling also works on file systems that report no changes. */
@@ -19,8 +16,6 @@ final class SnapshotRequestWatcher implements JobRunner.Job {
 
     private final SnapshotRequestFile request;
     private final LongSupplier takeSnapshot;
-    private volatile JobRunner.@Nullable Worker worker;
-    private volatile boolean stopped;
 
     /**
      * Creates the job.
@@ -32,25 +27,8 @@ final class SnapshotRequestWatcher implements JobRunner.Job {
         this.takeSnapshot = takeSnapshot;
     }
 
-    void start(Workers workers) {
-        worker = workers.begin("snapshot-request", this);
-    }
-
-    /** Stops watching. Call after the pipeline is closed, which ends the wait for a snapshot. */
-    void stop() {
-        stopped = true;
-        JobRunner.Worker current = worker;
-        if (current != null) {
-            current.wake();
-            current.join();
-        }
-    }
-
     @Override
     public long work() {
-        if (stopped) {
-            return JobRunner.OVER;
-        }
         try {
             if (request.isRunning()) {
                 request.fail("the server restarted before the snapshot was complete");
@@ -60,7 +38,7 @@ final class SnapshotRequestWatcher implements JobRunner.Job {
         } catch (IOException e) {
             LOG.warn("Cannot respond to the snapshot request in the data directory: {}", e.toString());
         }
-        return stopped ? JobRunner.OVER : POLL_MILLIS;
+        return POLL_MILLIS;
     }
 
     private void serve() throws IOException {

@@ -8,21 +8,15 @@ import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
 import io.zookit.node.Additions;
-import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
-import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.zookit.storage.StorageResolver;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the validations of {@link ZookitServer#start} without starting a server. It listens on no port, opens no storage and writes no
- * file, so it is safe while another server uses the same ports and directories.
+ * Runs the validations of {@link ZookitServer#start} without starting a server. It listens on no port and changes no
+ * data, so it is safe while another server uses the same ports and directories.
  *
  * @param problems the errors that stop startup, and the warnings and notes that startup logs
  * @param joinProblems the reasons why the server would start but be rejected by the other members
@@ -36,7 +30,11 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
 
     /** Also validates what depends on this machine: data directories, listen addresses, the session secret and JAAS logins. */
     public static StartupCheck onThisMachine(Config config, PluginSource source) {
-        return run(config.withServerId(), source, true);
+        try {
+            return run(StorageResolver.resolve(config.withServerId()), source, true);
+        } catch (StorageException unreadable) {
+            return new StartupCheck(List.of(Problem.error(String.valueOf(unreadable.getMessage()))), List.of());
+        }
     }
 
     private static StartupCheck run(Config config, PluginSource source, boolean onThisMachine) {
@@ -44,18 +42,12 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         List<Problem> problems = Plugins.check(config, source, Surroundings.ofMachine("check"), plugins -> {
             List<Problem> errors = new ArrayList<>();
             joinProblems.addAll(plugins.consensus().joinProblems());
-            attempt(errors, () -> RequiredSchemes.check(config, plugins.authSchemes()));
-            attempt(errors, () -> TrustedGateways.check(config, plugins.authSchemes(), Additions.find()));
+            ValidatedServer.configurationChecks(config, plugins, Additions.find())
+                    .forEach(check -> attempt(errors, check));
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
-                attempt(errors, () -> {
-                    validateData(config, plugins);
-                    // These advise removing other data, which is safe only beside valid data.
-                    DataDirectories.outdatedApacheData(config).forEach(text -> errors.add(Problem.warning(text + ".")));
-                    UnencodedData.warnings(config).forEach(text -> errors.add(Problem.warning(text + ".")));
-                });
-                attempt(errors, () -> ServerIdentity.of(config));
-                attempt(errors, () -> SessionSecret.configured(config));
+                attempt(errors, () -> inspect(config, plugins, errors));
+                ValidatedServer.machineChecks(config).forEach(check -> attempt(errors, check));
             }
             return errors;
         });
@@ -78,28 +70,14 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         }
     }
 
-    /** Decides from the file names whether the chosen storage is empty, because a running server may have locked it. */
-    private static void validateData(Config config, Plugins plugins) {
-        DataDirectories.validate(config);
-        String chosen = StorageSelection.name(config);
-        if (!StorageOwnership.isStandard(chosen)) {
-            // Only opening such a storage shows whether it is empty. Its archive needs no lock, but needs the keys of
-            // its codecs.
-            var unused = plugins.storage().archive();
-            return;
-        }
-        try {
-            for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
-                if (Files.isDirectory(directory)
-                        && StoredData.in(directory).stream()
-                                .anyMatch(data -> data.storage().equals(chosen))) {
-                    return;
-                }
-            }
-            DataDirectories.refuseAnyData(config, plugins.storage().location());
-        } catch (IOException unreadable) {
-            throw new DataDirectoryException(
-                    config.dataDir().toAbsolutePath() + " cannot be searched for data: " + unreadable);
-        }
+    private static void inspect(Config config, Plugins plugins, List<Problem> problems) {
+        List<String> warnings = DirectoryInspection.run(
+                config,
+                plugins.loaded(),
+                unopened -> problems.add(
+                        Problem.warning("the storages below dataDir were not compared: " + unopened.getMessage())));
+        // The archive needs no lock, but needs the keys of the codecs.
+        var unused = plugins.storage().archive();
+        warnings.forEach(text -> problems.add(Problem.warning(text + ".")));
     }
 }

@@ -23,7 +23,7 @@ class DataDirectoriesTest {
     }
 
     private void assertRefused(Config config) {
-        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.prepare(config))
+        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.validate(config))
                 .getMessage();
         assertTrue(reason.contains("The volume may not be mounted"), reason);
     }
@@ -37,14 +37,14 @@ class DataDirectoriesTest {
         Files.writeString(volume.resolve("myid"), "1");
         assertRefused(config().build());
         assertDoesNotThrow(
-                () -> DataDirectories.prepare(Config.builder().dataDir(volume).build()));
-        assertDoesNotThrow(() ->
-                DataDirectories.prepare(config().set("plugin.storage", "memory").build()));
+                () -> DataDirectories.validate(Config.builder().dataDir(volume).build()));
+        assertDoesNotThrow(() -> DataDirectories.validate(
+                config().set("plugin.storage", "memory").build()));
     }
 
     @Test
     void aStorageMayBeginWithAnEmptyFile() throws IOException {
-        Files.createFile(Files.createDirectory(volume.resolve("journal-1")).resolve("log.1"));
+        Files.createFile(Files.createDirectory(volume.resolve("mapdb-1")).resolve("log.1"));
         Config config = Config.builder()
                 .dataDir(volume)
                 .set("clientPortAddress", "127.0.0.1")
@@ -52,7 +52,7 @@ class DataDirectoriesTest {
                 .build();
         PluginSource plugins = PluginSource.services(getClass().getClassLoader());
         assertThrows(DataDirectoryException.class, () -> ZookitServer.start(config, plugins));
-        Files.move(volume.resolve("journal-1"), volume.resolve("memory-1"));
+        Files.move(volume.resolve("mapdb-1"), volume.resolve("memory-1"));
         ZookitServer.start(config, plugins).close();
     }
 
@@ -62,7 +62,7 @@ class DataDirectoriesTest {
         assertRefused(config().set("dataLogDir", log).build());
         Files.createDirectory(log.resolve("version-2"));
         assertDoesNotThrow(
-                () -> DataDirectories.prepare(config().set("dataLogDir", log).build()));
+                () -> DataDirectories.validate(config().set("dataLogDir", log).build()));
     }
 
     @Test
@@ -73,7 +73,7 @@ class DataDirectoriesTest {
                 .set("server.1", "127.0.0.1:1:2")
                 .set("server.2", "127.0.0.1:3:4")
                 .build();
-        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.prepare(member))
+        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.validate(member))
                 .getMessage();
         assertTrue(
                 reason.endsWith("mkdir -p \"" + volume.resolve("version-2") + "\"") && !reason.contains("initialize"),

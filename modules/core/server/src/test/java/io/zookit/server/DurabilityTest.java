@@ -11,6 +11,7 @@ import io.zookit.model.OpCode;
 import io.zookit.server.RawClient.Frame;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageOwnership;
 import io.zookit.wire.JuteWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -224,11 +225,12 @@ class DurabilityTest {
     }
 
     @Test
-    void directoryWithOnlyApacheDataIsRejected() throws IOException {
+    void directoryWithOnlyApacheDataIsRejectedByAnotherStorage() throws IOException {
         Path foreign = Files.createDirectories(directory.resolve("version-2"));
         Files.writeString(foreign.resolve("log.1"), "ZKLG", StandardCharsets.US_ASCII);
-        DataDirectoryException refusal = assertThrows(
-                DataDirectoryException.class, () -> TestServer.start(directory).close());
+        DataDirectoryException refusal =
+                assertThrows(DataDirectoryException.class, () -> start("plugin.storage", "mapdb")
+                        .close());
         assertTrue(refusal.getMessage().contains(foreign.toAbsolutePath().toString()), refusal.getMessage());
     }
 
@@ -236,6 +238,8 @@ class DurabilityTest {
     void dataThatWentOnInAnotherStorageIsNotServedAsItWas() throws IOException {
         writeUntilASnapshot("some");
         Path foreign = Files.createDirectories(directory.resolve("version-2"));
+        // Earlier releases have written no record.
+        Files.delete(directory.resolve(StorageOwnership.FILE));
         // Damaged, or without a plugin that reads it, it is compared by the names of its files.
         String content = "not what a log begins with";
         Files.writeString(foreign.resolve("log.5"), content, StandardCharsets.US_ASCII);

@@ -41,8 +41,8 @@ class StartupCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "dataDir=HERE/apache, holds the data of an Apache ZooKeeper server",
-        "dataLogDir=HERE/apache, holds the data of an Apache ZooKeeper server",
+        "dataDir=HERE/apache, plugin.storage=files (default): no such plugin",
+        "dataLogDir=HERE/apache, plugin.storage=files (default): no such plugin",
         "dataDir=HERE/file/data, cannot be created",
         "dataDir=HERE/file, cannot be created",
         "datadir.autocreate=false, does not exist",

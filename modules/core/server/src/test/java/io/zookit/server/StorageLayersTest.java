@@ -86,8 +86,9 @@ class StorageLayersTest {
     }
 
     @Test
-    void aConversionByAnEarlierReleaseIsRespected() {
+    void aConversionByAnEarlierReleaseIsRespected() throws IOException {
         create(start("mapdb", ""));
+        Files.delete(directory.resolve(StorageOwnership.FILE));
         try (Storage storage = Plugins.loadStorage(
                 Config.builder().dataDir(directory).build(),
                 PluginSource.services(getClass().getClassLoader()),

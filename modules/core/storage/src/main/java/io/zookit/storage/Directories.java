@@ -1,5 +1,6 @@
 package io.zookit.storage;
 
+import io.zookit.config.Config;
 import io.zookit.spi.storage.DirectorySync;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Changes directories, durably unless a method states otherwise. */
@@ -43,5 +45,25 @@ public final class Directories {
     /** Syncs the names in a directory. If the volume cannot, the storage warns when it syncs its own. */
     public static void force(Path directory) throws IOException {
         DirectorySync.force(directory, unsupported -> {});
+    }
+
+    /** Returns the entries of a directory, sorted by name, or none if the path is not a directory. */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            return entries.sorted().toList();
+        }
+    }
+
+    /** Returns {@code dataDir}, and {@code dataLogDir} if that is another directory. */
+    public static List<Path> of(Config config) {
+        Path data = config.dataDir();
+        Path log = config.dataLogDir();
+        try {
+            return Files.isSameFile(data, log) ? List.of(data) : List.of(data, log);
+        } catch (IOException missing) {
+            return data.toAbsolutePath().normalize().equals(log.toAbsolutePath().normalize())
+                    ? List.of(data)
+                    : List.of(data, log);
+        }
     }
 }

@@ -13,25 +13,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Detects whether another storage plugin has newer data in the server's directories than the selected storage plugin.
- * Converting data to another storage format leaves both copies on disk, but only one copy receives further writes. A
- * server that opened the other copy would serve stale data. Used by the startup thread and by tools.
+ * The conversions of earlier releases have left both copies on disk, and only one receives further writes. The result means
+ * nothing for unrelated histories; see {@link StorageOwnership#exclusiveOwner}.
  */
 public final class StorageComparison {
     private static final Logger LOG = LoggerFactory.getLogger(StorageComparison.class);
 
     private final Config config;
     private final Function<Config, Storage> loader;
+    private final Predicate<String> plugins;
 
     /**
      * @param config the server's configuration
      * @param loader creates the unopened storage that a configuration selects
+     * @param plugins whether an id is that of a plugin, whose directory may be older than the record of the owner
      */
-    public StorageComparison(Config config, Function<Config, Storage> loader) {
+    public StorageComparison(Config config, Function<Config, Storage> loader, Predicate<String> plugins) {
+        this.plugins = plugins;
         this.config = config;
         this.loader = loader;
     }
@@ -49,7 +53,7 @@ public final class StorageComparison {
         Set<Path> directories = new LinkedHashSet<>(List.of(config.dataDir()));
         directories.add(config.dataLogDir());
         for (Path directory : directories) {
-            for (StoredData data : StoredData.in(directory)) {
+            for (StoredData data : StoredData.in(directory, id -> !id.equals(chosen) && plugins.test(id))) {
                 if (!data.storage().equals(chosen) && !own.contains(data.folder())) {
                     others.computeIfAbsent(data.storage(), id -> new ArrayList<>())
                             .add(data);
@@ -92,14 +96,19 @@ public final class StorageComparison {
      * @throws IOException if a data directory cannot be read
      */
     public List<String> newerThan(Storage chosen) throws IOException {
+        return newerThan(StoredExtent.of(chosen), chosen.location(), owner(chosen));
+    }
+
+    /** Like {@link #newerThan(Storage)}, for a storage that has no files yet. */
+    public List<String> newerThanEmpty(String location) throws IOException {
+        return newerThan(new StoredExtent(0, 0, 0, false), location, ownership().owner());
+    }
+
+    private List<String> newerThan(StoredExtent own, String location, Optional<String> owner) throws IOException {
         Map<String, List<StoredData>> others = others();
-        Optional<String> owner = owner(chosen);
         owner.ifPresent(name -> others.putIfAbsent(name, List.of()));
         List<String> findings = new ArrayList<>();
-        if (others.isEmpty()) {
-            return findings;
-        }
-        StoredExtent own = StoredExtent.of(chosen);
+
         others.forEach((storage, folders) -> {
             StoredExtent other;
             try {
@@ -117,19 +126,19 @@ public final class StorageComparison {
                         folders.stream().mapToLong(StoredData::newestName).max().orElse(0), 0, 0, false);
             }
             if (own.isOlderThan(other)) {
-                findings.add(finding(chosen, own, storage, folders, other));
+                findings.add(finding(location, own, storage, folders, other));
             }
         });
         return findings;
     }
 
     private String finding(
-            Storage chosen, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
+            String location, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
         List<String> paths = folders.isEmpty()
                 ? List.of("the data of the storage " + storage)
                 : folders.stream().map(each -> each.folder().toString()).toList();
         return String.join(" and ", paths) + " (" + other + ") contains a newer version of the data in "
-                + chosen.location() + " (" + own
+                + location + " (" + own
                 + "). To use the newer data: plugin.storage=" + storage + ", or bin/zkTool.sh convert --set-aside "
                 + place(storage) + " " + place(StorageSelection.name(config))
                 + ". To use the older data and lose the newer data, move " + String.join(" and ", paths)
@@ -148,12 +157,13 @@ public final class StorageComparison {
                 + config.dataDir().resolve(StorageOwnership.FILE);
     }
 
-    /** Opens another storage with its plugin to determine its extent. */
-    private StoredExtent extentOf(String storage) {
+    /** Reads the extent of a storage in the same directories, through a view if it has one. */
+    public StoredExtent extentOf(String storage) {
         Config other = StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir());
-        try (Storage opened = new UnchangedStorage(loader.apply(other))) {
-            opened.open();
-            return StoredExtent.of(opened);
+        try (Storage files = loader.apply(other);
+                Storage view = files.readOnlyView().or(files::lockedView).orElse(files)) {
+            view.open();
+            return StoredExtent.of(view);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,12 +21,14 @@ import java.util.stream.Stream;
  * used them. The record is the file {@value #FILE} in the data directory:
  *
  * <pre>
+ * exclusive=journal
  * owner=journal
  * paths.journal=journal/journal-log
  * </pre>
  *
  * <p>The standard storages are recognized by their directory names ({@link StoredData}), because Apache ZooKeeper and
- * earlier releases write their data without a record. A directory that only they have used needs no file. Immutable.
+ * earlier releases write their data without a record. If {@code exclusive} names the owner, that has been the only
+ * storage with data. Earlier releases change only {@code owner} when they add a second format. Immutable.
  */
 public final class StorageOwnership {
     /** The name of the record in the data directory. */
@@ -34,7 +37,7 @@ public final class StorageOwnership {
     private static final String OWNER = "owner";
     private static final String PATHS = "paths.";
     private static final String SEPARATOR = "/";
-    private static final Set<String> STANDARD_FOLDERS = Set.of("mapdb-1", "version-2");
+    private static final String EXCLUSIVE = "exclusive";
 
     private final Path file;
     private final List<Path> directories;
@@ -74,27 +77,96 @@ public final class StorageOwnership {
         return storage.equals("memory") || storage.endsWith("+memory");
     }
 
+    /** Reads the record of a server's directories, which need not exist. */
+    public static StorageOwnership read(Config config) throws IOException {
+        List<Path> directories = Directories.of(config);
+        return read(directories.get(0), directories.get(directories.size() - 1));
+    }
+
     /** Durably records the selected storage as the owner. Call this while the storage is open. */
     public static void claim(Config config, Storage storage) throws IOException {
-        StorageOwnership before = read(config.dataDir(), config.dataLogDir());
-        String name = before.formatOf(StorageSelection.name(config), storage);
-        if (isVolatile(name) || (isStandard(name) && !before.exists())) {
-            return;
-        }
-        Map<String, String> entries = new TreeMap<>(before.entries);
-        entries.put(OWNER, name);
-        if (!isStandard(name)) {
-            entries.put(PATHS + name, String.join(SEPARATOR, before.topLevelNames(storage.paths())));
-        }
-        if (!entries.equals(before.entries)) {
-            StringBuilder text = new StringBuilder();
-            entries.forEach((key, value) -> text.append(key + "=" + value + "\n"));
-            Directories.replaceFile(config.dataDir(), FILE, text.toString());
+        StorageOwnership ownership = read(config);
+        ownership.write(ownership.formatOf(StorageSelection.name(config), storage), storage.paths());
+    }
+
+    /** Records the selected storage as the owner if it is a standard one, which need not be open. */
+    public static void claimIfStandard(Config config) throws IOException {
+        if (isStandard(StorageSelection.name(config))) {
+            read(config).write(StorageSelection.name(config), List.of());
         }
     }
 
+    /** Changes this object, which must not have been published. */
+    private void write(String name, List<Path> declared) throws IOException {
+        if (isVolatile(name)) {
+            return;
+        }
+        Map<String, String> before = new TreeMap<>(entries);
+        boolean wasExclusive = exclusiveOwner().equals(Optional.of(name));
+        entries.put(OWNER, name);
+        if (!isStandard(name)) {
+            entries.put(PATHS + name, String.join(SEPARATOR, topLevelNames(declared)));
+        }
+        if (wasExclusive || (othersWithData(name).isEmpty() && !paths(name).isEmpty())) {
+            entries.put(EXCLUSIVE, name);
+        } else if (before.isEmpty() && isStandard(name)) {
+            return;
+        } else {
+            entries.remove(EXCLUSIVE);
+        }
+        if (!entries.equals(before)) {
+            StringBuilder text = new StringBuilder();
+            entries.forEach((key, value) -> text.append(key + "=" + value + "\n"));
+            Directories.replaceFile(directories.get(0), FILE, text.toString());
+        }
+    }
+
+    /** Returns the recorded owner, whether or not it still has files. */
+    public Optional<String> recordedOwner() {
+        return Optional.ofNullable(entries.get(OWNER));
+    }
+
+    /** Returns the owner if it has been the only storage with data. Other data then belongs to another history. */
+    public Optional<String> exclusiveOwner() {
+        return recordedOwner().filter(owner -> owner.equals(entries.get(EXCLUSIVE)));
+    }
+
+    /** Returns the standard storages that have a log or a snapshot, and the recorded ones that have files. */
+    public Set<String> withData() throws IOException {
+        Set<String> found = new TreeSet<>();
+        for (Path directory : directories) {
+            for (StoredData data : StoredData.in(directory)) {
+                found.add(data.storage());
+            }
+        }
+        for (String storage : storages()) {
+            if (!paths(storage).isEmpty()) {
+                found.add(storage);
+            }
+        }
+        return found;
+    }
+
+    /** Like {@link #withData}, without a storage and those that use its files. */
+    public Set<String> othersWithData(String storage) throws IOException {
+        Set<String> others = new TreeSet<>();
+        for (String other : withData()) {
+            if (!other.equals(storage) && Collections.disjoint(paths(storage), paths(other))) {
+                others.add(other);
+            }
+        }
+        return others;
+    }
+
+    /** Returns whether a conversion has left the data of a standard storage behind as outdated. */
+    public boolean isConverted(String storage) throws IOException {
+        return !exclusiveOwner().equals(Optional.of(storage))
+                && paths(storage).stream()
+                        .anyMatch(path -> Files.exists(path.resolve("value." + StoredExtent.GIVEN_TO)));
+    }
+
     /** Returns the standard storage whose directory a plugin uses by delegating to it, or else the plugin's own name. */
-    private String formatOf(String name, Storage storage) throws IOException {
+    public String formatOf(String name, Storage storage) throws IOException {
         if (!isStandard(name) && storage.paths().isEmpty()) {
             String location = String.valueOf(storage.location());
             for (String standard : List.of("mapdb", "files")) {
@@ -169,7 +241,7 @@ public final class StorageOwnership {
         }
         String named = new StoredData(path, 0).storage();
         if (isStandard(storage) || isStandard(named)) {
-            return named.equals(storage) && STANDARD_FOLDERS.contains(name) && Files.isDirectory(path);
+            return named.equals(storage) && StoredData.isStandardFolder(path) && Files.isDirectory(path);
         }
         if (Files.exists(file.resolveSibling(storage).resolve(StorageAdapters.LOCK_FILE))) {
             return name.equals(storage) || name.equals(storage + "-log");
@@ -178,6 +250,11 @@ public final class StorageOwnership {
         return (name.equals(storage) || name.startsWith(storage + "-") || name.startsWith(storage + "."))
                 && !name.contains(".until-")
                 && storages().stream().noneMatch(other -> declared(other).contains(name));
+    }
+
+    /** Returns whether the {@link #paths} of a storage are recorded, instead of being assumed from its id. */
+    public boolean hasDeclaredPaths(String storage) {
+        return !declared(storage).isEmpty();
     }
 
     private List<String> declared(String storage) {

@@ -1,14 +1,19 @@
 package io.zookit.storage;
 
 import io.zookit.config.Config;
+import io.zookit.config.Origin;
 import io.zookit.config.PluginDefaults;
 import io.zookit.spi.PluginKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /** Reads which storage plugin, codecs and wrappers a configuration selects. */
 public final class StorageSelection {
+    /** The key that names the storage. Without it, {@link StorageResolver} decides. */
+    public static final String KEY = "plugin.storage";
+
     /** The key that lists the wrappers. */
     public static final String WRAPPERS_KEY = "plugin.storageWrappers";
 
@@ -45,5 +50,19 @@ public final class StorageSelection {
         List<String> list = new ArrayList<>(List.of(ids));
         Collections.reverse(list);
         return list;
+    }
+
+    /** Returns whether the operator has named the storage. */
+    public static boolean isExplicit(Config config) {
+        return config.entry(KEY)
+                .filter(entry -> !(entry.origin() instanceof Origin.Default))
+                .isPresent();
+    }
+
+    /** Returns a configuration for the same data without its wrappers, which can be opened only for writing. */
+    public static Config withoutWrappers(Config config) {
+        return config.text(WRAPPERS_KEY).isEmpty()
+                ? config
+                : config.withKeysOf(Config.of(Map.of()), WRAPPERS_KEY::equals);
     }
 }

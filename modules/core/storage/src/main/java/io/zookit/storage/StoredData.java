@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,30 +24,40 @@ import java.util.stream.Stream;
  * @param newestName the highest zxid in a file name; the data extends at least to this transaction
  */
 public record StoredData(Path folder, long newestName) {
-    /**
-     * The name of Apache ZooKeeper's data subdirectory. The next constant is the id of the storage plugin that reads
-     * it.
-     */
-    private static final String APACHE_FOLDER = "version-2";
+    /** The directory of Apache ZooKeeper, and of the storage {@link #FILES}. */
+    public static final String APACHE_FOLDER = "version-2";
 
-    private static final String APACHE_STORAGE = "files";
+    /** The storage that uses the formats of Apache ZooKeeper. */
+    public static final String FILES = "files";
 
-    /** The rule of {@code zkFolders.sh}. Names such as {@code backup-20260131} and {@code version-2-1} are an operator's copies. */
+    /** The storage of a new directory. */
+    public static final String MAPDB = "mapdb";
+
+    /** The directories of the standard storages. */
+    public static final Set<String> STANDARD_FOLDERS = Set.of("mapdb-1", APACHE_FOLDER);
+
+    /** A plugin's id and format version. An operator's {@code backup-1} has that form too, so it proves nothing. */
     private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)-[0-9]{1,3}");
 
     private static final Pattern FILE =
             Pattern.compile("(?:log\\.([0-9a-fA-F]{1,16})|snapshot\\.([0-9a-fA-F]{1,16})(?:\\.gz|\\.snappy)?)");
 
     /**
-     * Returns the subdirectories that are named after a storage and contain log or snapshot files, sorted by name.
+     * Returns the directories of the standard storages that contain log or snapshot files, sorted by name.
      * Unreadable ones are skipped.
      *
      * @throws IOException if the directory itself cannot be read
      */
     public static List<StoredData> in(Path directory) throws IOException {
+        return in(directory, id -> false);
+    }
+
+    /** Like {@link #in(Path)}, and includes the directories {@code ID-VERSION} of the plugins with certain ids. */
+    public static List<StoredData> in(Path directory, Predicate<String> plugins) throws IOException {
         List<StoredData> found = new ArrayList<>();
-        for (Path folder : list(directory)) {
-            if (new StoredData(folder, -1).storage().isEmpty() || !Files.isDirectory(folder)) {
+        for (Path folder : Files.isDirectory(directory) ? list(directory) : List.<Path>of()) {
+            String id = new StoredData(folder, -1).storage();
+            if (id.isEmpty() || !Files.isDirectory(folder)) {
                 continue;
             }
             long newest = -1;
@@ -56,7 +68,7 @@ public record StoredData(Path folder, long newestName) {
             } catch (AccessDeniedException | NoSuchFileException notOurs) {
                 continue;
             }
-            if (newest >= 0) {
+            if (newest >= 0 && (isStandardFolder(folder) || plugins.test(id))) {
                 found.add(new StoredData(folder, newest));
             }
         }
@@ -73,6 +85,7 @@ public record StoredData(Path folder, long newestName) {
     public static Path folder(Path directory, String storage) throws IOException {
         return list(directory).stream()
                 .filter(folder -> new StoredData(folder, -1).storage().equals(storage) && Files.isDirectory(folder))
+                .filter(folder -> isStandardFolder(folder) || !StorageOwnership.isStandard(storage))
                 .sorted(Comparator.comparing(folder -> folder.toString().length()))
                 .reduce((earlier, later) -> later)
                 .orElse(directory);
@@ -106,6 +119,26 @@ public record StoredData(Path folder, long newestName) {
     public String storage() {
         String name = String.valueOf(folder.getFileName());
         Matcher form = FOLDER.matcher(name);
-        return name.equals(APACHE_FOLDER) ? APACHE_STORAGE : form.matches() ? form.group(1) : "";
+        return name.equals(APACHE_FOLDER) ? FILES : form.matches() ? form.group(1) : "";
+    }
+
+    /** Returns whether a path has the name of a standard storage's directory. */
+    public static boolean isStandardFolder(Path path) {
+        return STANDARD_FOLDERS.contains(String.valueOf(path.getFileName()));
+    }
+
+    /** Returns whether the directory has log files. */
+    public boolean hasLog() throws IOException {
+        return Files.isDirectory(folder)
+                && files().stream()
+                        .anyMatch(file -> String.valueOf(file.getFileName()).startsWith("log."));
+    }
+
+    /** Returns whether the directory has values of Zookit. Those are all that a member has during its repair. */
+    public boolean hasValues() throws IOException {
+        return Files.isReadable(folder)
+                && list(folder).stream()
+                        .map(file -> String.valueOf(file.getFileName()))
+                        .anyMatch(name -> name.startsWith("value."));
     }
 }

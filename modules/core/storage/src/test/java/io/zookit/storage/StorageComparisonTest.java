@@ -48,7 +48,7 @@ class StorageComparisonTest {
     private List<String> newerThan(String id) throws IOException {
         try (Storage storage = load(config(id))) {
             storage.open();
-            return new StorageComparison(config(id), this::load).newerThan(storage);
+            return new StorageComparison(config(id), this::load, installed::containsKey).newerThan(storage);
         }
     }
 

@@ -37,7 +37,7 @@ class StorageOwnershipTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mapdb", "files", "memory"})
-    void aStandardStorageNeedsNoRecord(String id) throws IOException {
+    void aStandardStorageWithoutADirectoryIsNotRecorded(String id) throws IOException {
         claim(id);
         assertFalse(Files.exists(directory.resolve(StorageOwnership.FILE)));
         assertEquals(Optional.empty(), read().owner());

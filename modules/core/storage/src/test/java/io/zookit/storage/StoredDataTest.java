@@ -18,7 +18,7 @@ class StoredDataTest {
         }
         Files.createFile(directory.resolve("journal-1"));
         assertEquals(directory.resolve("version-2"), StoredData.folder(directory, "files"));
-        assertEquals(directory.resolve("mapdb-10"), StoredData.folder(directory, "mapdb"));
+        assertEquals(directory.resolve("mapdb-1"), StoredData.folder(directory, "mapdb"));
         assertEquals(directory, StoredData.folder(directory, "journal"), "a file is no folder");
         assertEquals(directory, StoredData.folder(directory, "memory"));
     }

@@ -106,9 +106,8 @@ public final class LogPlace {
                         + ": the latest transactions would be missing. "
                         + (configured.equals(noted) ? "Check" : "Set dataLogDir=" + notedSetting() + " and check")
                         + " that the disk is mounted, or move the files log.* to " + log
-                        + ". If that log is lost, create the empty directory " + log.getFileName() + " in " + noted
-                        + ", which " + data.resolve(NAME)
-                        + " names. A member of an ensemble then repairs itself; on a standalone server, run zkTool.sh salvage",
+                        + ". If that log is lost, run zkTool.sh resync on a member of an ensemble, or zkTool.sh salvage on a standalone server."
+                        + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored",
                 null);
     }
 

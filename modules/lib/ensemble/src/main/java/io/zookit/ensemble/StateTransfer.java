@@ -66,10 +66,10 @@ final class StateTransfer {
         }
         long newest = history.newestSnapshot();
         if (newest != 0 && damaged.contains(newest)) {
-            // A leader without a quorum cannot take a new snapshot, but an older one and the log may do.
+            // A leader without a quorum cannot take a new snapshot, but an older one or the initial state may do.
             long older = history.newestSnapshotExcept(damaged);
-            if (older != 0 && older >= Math.max(atLeastZxid, history.afterZxid())) {
-                sendStored(link, name, older, blocks);
+            if (older >= Math.max(atLeastZxid, history.afterZxid())) {
+                sendStored(link, name, older, blocks && older != 0);
             } else {
                 takeSnapshot(name, Math.max(newest, atLeastZxid), blocks);
             }

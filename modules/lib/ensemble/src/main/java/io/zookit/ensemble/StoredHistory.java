@@ -53,6 +53,9 @@ public final class StoredHistory {
 
     private final Storage storage;
 
+    /** The first zxid of a log from which the state was recovered in place of a damaged snapshot, or 0. */
+    private volatile long wholeLogStart;
+
     /**
      * Creates a view of a storage.
      *
@@ -325,6 +328,7 @@ public final class StoredHistory {
             return History.startingAt(newestSnapshot());
         }
         try {
+            wholeLogStart = replacesOnlySnapshot() ? storage.log().firstZxid() : 0;
             long after = afterZxid();
             return new History(after, last, epochEnds(after, last));
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
@@ -335,6 +339,19 @@ public final class StoredHistory {
                     damaged.getMessage());
             return new History(after, last, epochEnds(after, last));
         }
+    }
+
+    /**
+     * Returns whether the only snapshot is damaged, so that recovery has replayed the log on the initial state. A leader must then
+     * offer that whole log, because it cannot take a new snapshot before it has a quorum.
+     */
+    private boolean replacesOnlySnapshot() {
+        long first = storage.log().firstZxid();
+        return History.follows(first, 0)
+                && newestSnapshot() >= first
+                && newestSnapshotExcept(Set.of(newestSnapshot())) == 0
+                && storage.log().precedingZxid() <= 0
+                && !isSound(newestSnapshot());
     }
 
     /**
@@ -359,7 +376,7 @@ public final class StoredHistory {
         }
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
         // from the newest snapshot and all records after it, so those are complete even where the log cannot prove it.
-        if (snapshots.isEmpty()) {
+        if (snapshots.isEmpty() || first == wholeLogStart) {
             return first == storage.log().firstZxid() ? 0 : first;
         }
         long newest = snapshots.get(0);

@@ -195,6 +195,7 @@ public record EnsembleStatus(
         fields.put("lag", member.lag());
         fields.put("version", report.text(Field.VERSION));
         fields.put("commit", report.text(Field.COMMIT));
+        fields.put("storage", report.text(Field.STORAGE));
         fields.put("clients", report.number(Field.CLIENTS));
         fields.put("znodes", report.number(Field.ZNODES));
         fields.put("heap_headroom_bytes", report.number(Field.HEAP_HEADROOM_BYTES));

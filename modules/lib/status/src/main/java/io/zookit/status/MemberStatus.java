@@ -36,6 +36,8 @@ public final class MemberStatus {
         VERSION,
         /** The commit from which the member was built, which distinguishes builds of the same version. */
         COMMIT,
+        /** The storage format, as in {@code plugin.storage}. */
+        STORAGE,
         /** The last applied zxid. */
         ZXID,
         /** The epoch of the member's leader. */

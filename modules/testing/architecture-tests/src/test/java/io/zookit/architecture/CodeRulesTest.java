@@ -41,6 +41,7 @@ class CodeRulesTest {
     private static final String[] PURE_PACKAGES = SourceTree.packagesOf(SOURCE_TREE.pureModules());
     private static final Set<String> MAINS = Set.of(
             "io.zookit.server.Main",
+            "io.zookit.server.FoldersMain",
             "io.zookit.cli.Main",
             "io.zookit.gateway.Main",
             "io.zookit.takeover.Main",

@@ -131,6 +131,7 @@ class LayoutRulesTest {
             Map.entry(
                     "cli",
                     Set.of(
+                            "io.zookit.persistence",
                             "io.zookit.storage",
                             "io.zookit.integrity",
                             "io.zookit.subtree",

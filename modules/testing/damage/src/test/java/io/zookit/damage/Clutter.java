@@ -14,7 +14,7 @@ enum Clutter {
     RENAMED_FOLDERS(".bak", "-old"),
     /** Copies with a date in their names. */
     BACKUPS("-20260131", "-2026-01-31"),
-    /** The storage directories are symbolic links, so they cannot be set aside. */
+    /** The storage directories are symbolic links, so they stay in place. */
     LINKS;
 
     private final List<String> suffixes;

@@ -214,7 +214,13 @@ class RestoreSweepTest {
         if (!procedure.othersStartFirst()) {
             others.forEach(Server::start);
         }
-        if (target == Target.ONE_BESIDE_INTACT && procedure.clutter() != Clutter.LINKS) {
+        if (target == Target.ONE_BESIDE_INTACT
+                && (procedure.clutter() != Clutter.LINKS
+                        || !members.get(0)
+                                .config()
+                                .text("plugin.storage")
+                                .orElseThrow()
+                                .equals(FileEngine.ID))) {
             members.forEach(znodes::assertComplete);
             return;
         }

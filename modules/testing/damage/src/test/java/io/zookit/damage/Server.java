@@ -164,6 +164,16 @@ final class Server implements AutoCloseable {
                 Stream.concat(Stream.of(command, configFile()), Stream.of(more)).toArray());
     }
 
+    /** Converts the data in place, to the storage that is configured now. */
+    ToolRun convertFrom(String storage, String... options) throws IOException {
+        Path source = Files.writeString(
+                configFile.resolveSibling("source.cfg"), Files.readString(configFile()) + "plugin.storage=" + storage);
+        return ToolRun.with(
+                plugins,
+                Stream.concat(Stream.of("convert", source, configFile), Stream.of(options))
+                        .toArray());
+    }
+
     List<Path> setAside() throws IOException {
         try (Stream<Path> entries = Files.list(dataDir)) {
             return entries.filter(entry -> entry.getFileName().toString().startsWith("data.until-"))

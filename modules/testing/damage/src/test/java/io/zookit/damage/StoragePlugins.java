@@ -8,8 +8,10 @@ import io.zookit.spi.PluginProvider;
 import io.zookit.spi.Setting;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
+import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
+import io.zookit.spi.storage.StorageWrapperProvider;
 import java.io.IOException;
 import java.net.URL;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ final class StoragePlugins {
     private StoragePlugins() {}
 
     static PluginSource on(DiskCalls disk) {
-        List<PluginProvider<?>> storages = new ArrayList<>(List.of(new Engine()));
+        List<PluginProvider<?>> storages = new ArrayList<>(List.of(new Engine(), new Wrapper()));
         for (StorageProvider provider :
                 ServiceLoader.load(StorageProvider.class, StoragePlugins.class.getClassLoader())) {
             storages.add(provider instanceof DiskStorageProvider onDisk ? new OnDisk(onDisk, disk) : provider);
@@ -66,6 +68,18 @@ final class StoragePlugins {
         @Override
         public ByteStorage byteStorage(PluginContext context) {
             return new FileEngine();
+        }
+    }
+
+    private static final class Wrapper implements StorageWrapperProvider {
+        @Override
+        public String id() {
+            return "forwarding";
+        }
+
+        @Override
+        public Storage wrap(Storage wrapped, PluginContext context) {
+            return (ForwardingStorage) () -> wrapped;
         }
     }
 }

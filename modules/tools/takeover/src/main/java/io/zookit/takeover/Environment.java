@@ -23,6 +23,9 @@ interface Environment {
     /** Reads the membership from a member. Returns empty if that fails. */
     Optional<MemberIdentity> members(Endpoint address);
 
+    /** Queries the storage of a Zookit member. Returns empty if it does not report one. */
+    Optional<String> storage(Endpoint address);
+
     /** Runs the operator's command that checks, stops or starts a server at an address, and returns its exit code. */
     int run(Action action, ServerKind kind, Endpoint address);
 

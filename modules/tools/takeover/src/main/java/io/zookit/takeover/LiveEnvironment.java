@@ -4,6 +4,7 @@ import io.zookit.backup.Connection;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
+import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.SrvrResponse;
@@ -94,6 +95,16 @@ final class LiveEnvironment implements Environment {
     @Override
     public boolean mayNotAnswer(Endpoint address) {
         return refusing.contains(address);
+    }
+
+    @Override
+    public Optional<String> storage(Endpoint address) {
+        try {
+            return io.zookit.status.MemberStatus.parse(network.request(address, io.zookit.status.MemberStatus.COMMAND))
+                    .map(report -> report.text(Field.STORAGE));
+        } catch (ProbeException unknown) {
+            return Optional.empty();
+        }
     }
 
     @Override

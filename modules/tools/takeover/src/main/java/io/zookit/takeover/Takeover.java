@@ -68,6 +68,7 @@ final class Takeover {
         // An unlisted member would be left out of both the quorum calculation and the migration.
         Optional<String> reason = MemberIdentity.flaw(memberships)
                 .or(now::reasonToWait)
+                .or(() -> reasonToConvert(now.toBecome(target), target))
                 .or(() -> now.toBecome(target).stream()
                         .flatMap(address ->
                                 reasonToKeep(address, memberships.getOrDefault(address, Optional.empty())).stream())
@@ -114,6 +115,24 @@ final class Takeover {
                     + ". No member was stopped. Fix the findings above and run this command again.");
         }
         return failed.isEmpty();
+    }
+
+    /** Returns why Apache ZooKeeper could not start on the data of some members, if it is their target. */
+    private Optional<String> reasonToConvert(List<Endpoint> members, ServerKind target) {
+        List<String> unreadable = new ArrayList<>();
+        for (Endpoint address : target == ServerKind.APACHE ? members : List.<Endpoint>of()) {
+            Optional<String> storage = environment.storage(address);
+            if (storage.isEmpty()) {
+                environment.print("Warning: " + address + " does not report its storage. Make sure that it is files.");
+            } else if (!storage.get().equals("files")) {
+                unreadable.add(address + " (" + storage.get() + ")");
+            }
+        }
+        return unreadable.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Apache ZooKeeper cannot read the storage of " + String.join(", ", unreadable)
+                                + ". Stop one member at a time, run zkTool.sh convert --set-aside PATH/zoo.cfg files:PATH/zoo.cfg, and start it with plugin.storage=files");
     }
 
     private static boolean hasGroups(Optional<MemberIdentity> membership) {
@@ -215,7 +234,7 @@ final class Takeover {
 
     private void exchange(Endpoint address, ServerKind target, Ensemble before) throws StepException {
         Optional<MemberIdentity> membership = environment.members(address);
-        Optional<String> reason = reasonToKeep(address, membership);
+        Optional<String> reason = reasonToKeep(address, membership).or(() -> reasonToConvert(List.of(address), target));
         if (reason.isPresent()) {
             throw new StepException(reason.get());
         }

@@ -2,6 +2,7 @@ package io.zookit.takeover;
 
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,8 @@ final class FakeEnvironment implements Environment {
     final Set<Endpoint> stubborn = new HashSet<>();
     /** Members where Zookit starts as a standalone server. */
     final Set<Endpoint> standalone = new HashSet<>();
+    /** The storages other than files. */
+    final Map<Endpoint, String> storages = new HashMap<>();
     /** Whether a leader needs all members, as if another one had failed. */
     boolean needsAll;
     /** Members that the ensemble has beside those that run. */
@@ -167,5 +170,10 @@ final class FakeEnvironment implements Environment {
     @Override
     public void pause() {
         now += PAUSE_MILLIS;
+    }
+
+    @Override
+    public Optional<String> storage(Endpoint address) {
+        return Optional.of(storages.getOrDefault(address, "files"));
     }
 }

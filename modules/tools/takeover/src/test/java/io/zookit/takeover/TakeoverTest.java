@@ -258,4 +258,15 @@ class TakeoverTest {
         assertTrue(takeover.run(ServerKind.ZOOKIT));
         assertEquals(List.of(), environment.done);
     }
+
+    @Test
+    void noMemberIsStoppedForAStorageThatZooKeeperCannotRead() {
+        environment.addresses().forEach(address -> environment.storages.put(address, "mapdb"));
+        assertTrue(takeover.run(ServerKind.ZOOKIT));
+        environment.done.clear();
+        assertFalse(takeover.plan(ServerKind.APACHE));
+        assertFalse(takeover.run(ServerKind.APACHE));
+        assertTrue(printed().contains("b:2181 (mapdb)"), printed());
+        assertEquals(List.of(), environment.done);
+    }
 }

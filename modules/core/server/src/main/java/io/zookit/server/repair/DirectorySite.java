@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,8 +175,11 @@ public final class DirectorySite implements StorageSite {
         long snapshotBytes = 0;
         long allBytes = 0;
         for (Path path : paths) {
-            try (Stream<Path> files = Files.walk(path)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
+            Path real = path.toRealPath();
+            try (Stream<Path> files = Files.walk(real)) {
+                for (Path file : files.filter(Files::isRegularFile)
+                        .filter(each -> !real.relativize(each).toString().contains(SetAsideDirectories.MARK))
+                        .toList()) {
                     long bytes = file.toFile().length();
                     allBytes += bytes;
                     if (SNAPSHOT.matcher(String.valueOf(file.getFileName())).matches()) {
@@ -197,14 +199,13 @@ public final class DirectorySite implements StorageSite {
             folders.forgetFolders();
         }
         try {
-            String name =
-                    aside.journal().map(RepairJournal::subdirectory).orElseGet(() -> aside.newName(clock.wallMillis()));
+            String name = aside.journal().map(RepairJournal::subdirectory).orElse(aside.newName(clock.wallMillis()));
+            // Without its files, only the record shows which storage the member has.
+            StorageOwnership.claimIfStandard(config);
             new RepairJournal(name, keptValues).write(config.dataDir());
             // The file would let the empty member vote.
             Files.deleteIfExists(config.dataDir().resolve("initialize"));
-            List<Path> moved = new ArrayList<>();
-            aside.moveInto(name, (from, to) -> moved.add(to));
-            return moved;
+            return aside.moveInto(name);
         } catch (IOException failure) {
             throw failure(failure);
         }

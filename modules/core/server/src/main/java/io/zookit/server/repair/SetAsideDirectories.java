@@ -4,27 +4,19 @@ import io.zookit.config.Config;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
-import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Moves the files of the storages into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
@@ -50,17 +42,40 @@ public final class SetAsideDirectories {
                         .format(Instant.ofEpochMilli(nowMillis));
     }
 
-    private List<Path> directories() {
-        return Stream.of(config.dataDir(), config.dataLogDir()).distinct().toList();
+    /** Returns the directories that can have such a subdirectory; see {@link FolderMoves}. */
+    private List<Path> parents() throws IOException {
+        List<Path> parents = new ArrayList<>(Directories.of(config));
+        parents.addAll(paths());
+        return parents;
+    }
+
+    /** Returns the names of the existing subdirectories. */
+    private Set<String> names() throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (Path parent : parents()) {
+            for (Path entry : Files.isReadable(parent) ? Directories.list(parent) : List.<Path>of()) {
+                String name = String.valueOf(entry.getFileName());
+                if (name.startsWith(PREFIX) && isName(name)) {
+                    names.add(name);
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Returns the copies of a storage's directory that have been set aside in the data directory. */
+    public List<Path> copiesOf(String folder) throws IOException {
+        return names().stream()
+                .map(name -> config.dataDir().resolve(name).resolve(folder))
+                .filter(Files::isDirectory)
+                .toList();
     }
 
     /** Returns a name for the subdirectory that is not in use. */
-    public String newName(long nowMillis) {
+    public String newName(long nowMillis) throws IOException {
+        Set<String> used = names();
         String name = "data" + suffix(nowMillis);
-        for (int number = 2;
-                Files.exists(config.dataDir().resolve(name))
-                        || Files.exists(config.dataLogDir().resolve(name));
-                number++) {
+        for (int number = 2; used.contains(name); number++) {
             name = "data" + suffix(nowMillis) + "-" + number;
         }
         return name;
@@ -72,42 +87,43 @@ public final class SetAsideDirectories {
 
     /** Returns whether any data has been set aside. */
     boolean exist() throws IOException {
-        try (Stream<Path> entries =
-                Files.isDirectory(config.dataDir()) ? Files.list(config.dataDir()) : Stream.empty()) {
-            return entries.anyMatch(entry -> isName(String.valueOf(entry.getFileName())));
-        }
+        return !names().isEmpty();
     }
 
     /** Returns how many subdirectories are named after a time in a range. */
     long countBetween(long fromMillis, long toMillis) throws IOException {
         String from = "data" + suffix(fromMillis);
         String to = "data" + suffix(toMillis);
-        try (Stream<Path> entries = Files.list(config.dataDir())) {
-            return entries.map(entry -> String.valueOf(entry.getFileName()))
-                    .filter(name -> isName(name) && name.compareTo(from) >= 0 && name.compareTo(to) <= 0)
-                    .count();
+        long count = 0;
+        for (String name : names()) {
+            // The source of a conversion is no repair.
+            if (name.compareTo(from) >= 0 && name.compareTo(to) <= 0 && !holdsOnlyOtherStorages(name)) {
+                count++;
+            }
         }
+        return count;
+    }
+
+    private boolean holdsOnlyOtherStorages(String name) throws IOException {
+        Path subdirectory = config.dataDir().resolve(name);
+        return Files.isReadable(subdirectory)
+                && !Directories.list(subdirectory).isEmpty()
+                && !ownPaths().isEmpty()
+                && ownPaths().stream()
+                        .allMatch(path -> FolderMoves.keptIn(path, name).isEmpty());
     }
 
     /** Returns the existing files and directories of the configured storage. */
     List<Path> ownPaths() throws IOException {
-        return StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(StorageSelection.name(config));
+        return StorageOwnership.read(config).paths(StorageSelection.name(config));
     }
 
     /** Returns what has to be moved. The source of an earlier conversion would otherwise seem to have the only data. */
-    private Set<Path> paths() throws IOException {
-        StorageOwnership ownership = StorageOwnership.read(config.dataDir(), config.dataLogDir());
+    Set<Path> paths() throws IOException {
+        StorageOwnership ownership = StorageOwnership.read(config);
         Set<Path> paths = new TreeSet<>(ownPaths());
-        for (String storage : ownership.storages()) {
+        for (String storage : ownership.withData()) {
             paths.addAll(ownership.paths(storage));
-        }
-        for (Path directory : directories()) {
-            for (StoredData data : StoredData.in(directory)) {
-                if (ownership.paths(data.storage()).contains(data.folder())
-                        && StorageOwnership.isStandard(data.storage())) {
-                    paths.add(data.folder());
-                }
-            }
         }
         return paths;
     }
@@ -124,12 +140,9 @@ public final class SetAsideDirectories {
     }
 
     private boolean isUsed(String name) throws IOException {
-        for (Path directory : directories()) {
-            try (Stream<Path> entries =
-                    Files.isDirectory(directory.resolve(name)) ? Files.list(directory.resolve(name)) : Stream.empty()) {
-                if (entries.findAny().isPresent()) {
-                    return true;
-                }
+        for (Path parent : parents()) {
+            if (FolderMoves.hasMovedContent(parent, name)) {
+                return true;
             }
         }
         return false;
@@ -138,70 +151,30 @@ public final class SetAsideDirectories {
     /** Returns why the files cannot be moved, as a phrase without paths. */
     Optional<String> obstacle() throws IOException {
         for (Path path : paths()) {
-            if (Files.isSymbolicLink(path) || isMountPoint(path)) {
-                return Optional.of("the storage directory is a symbolic link or a mount point");
-            }
-            if (!Files.isWritable(path.resolveSibling("")) || (Files.isDirectory(path) && !Files.isWritable(path))) {
-                return Optional.of("the storage directory or its parent is not writable");
+            Optional<String> obstacle = FolderMoves.obstacle(path);
+            if (obstacle.isPresent()) {
+                return obstacle;
             }
         }
         return Optional.empty();
     }
 
-    /**
-     * A bind mount may have the device number of its parent. But a rename across mounts is refused even before the file is
-     * looked up, so renaming a file that does not exist shows the boundary.
-     */
-    private static boolean isMountPoint(Path directory) throws IOException {
-        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return false;
+    /** Durably moves the files, and returns their new places. A call with the same name completes an interrupted one. */
+    List<Path> moveInto(String name) throws IOException {
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            throw new IOException(obstacle.get());
         }
-        String absent = "absent-" + UUID.randomUUID();
-        try {
-            Files.move(directory.resolve(absent), directory.resolveSibling(absent), StandardCopyOption.ATOMIC_MOVE);
-            return false;
-        } catch (AtomicMoveNotSupportedException otherMount) {
-            return true;
-        } catch (NoSuchFileException | AccessDeniedException sameMount) {
-            return false;
-        }
-    }
-
-    /**
-     * Durably moves the files. A call with the same name completes an interrupted one. If a directory is a mount point,
-     * nothing is moved.
-     *
-     * @param moved receives the old and the new path of each move
-     */
-    public void moveInto(String name, BiConsumer<Path, Path> moved) throws IOException {
-        Set<Path> paths = paths();
-        for (Path path : paths) {
-            if (isMountPoint(path)) {
-                throw new IOException(path + " is a mount point. Mount its parent directory instead");
+        List<Path> moved = new ArrayList<>();
+        for (Path path : paths()) {
+            // After its move, a path belongs to the new storage.
+            if (FolderMoves.keptIn(path, name).isEmpty()) {
+                moved.add(FolderMoves.setAside(path, name));
             }
         }
-        for (Path path : paths) {
-            Path subdirectory = Files.createDirectories(path.resolveSibling(name));
-            Path target = subdirectory.resolve(path.getFileName());
-            // If the target exists, the path already belongs to the new storage.
-            if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-                move(path, target);
-                moved.accept(path, target);
-                Directories.force(subdirectory);
-            }
-        }
-        for (Path directory : directories()) {
+        for (Path directory : Directories.of(config)) {
             Directories.force(directory);
         }
-    }
-
-    /** Leaves no empty subdirectory after a failure, because it would count as a repair. */
-    private static void move(Path path, Path target) throws IOException {
-        try {
-            Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException failure) {
-            var unused = target.resolveSibling("").toFile().delete();
-            throw failure;
-        }
+        return moved;
     }
 }

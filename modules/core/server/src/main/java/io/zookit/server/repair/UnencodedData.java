@@ -2,6 +2,7 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.operator.HistoryJobs;
+import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -109,7 +110,8 @@ public final class UnencodedData {
                 continue;
             }
             if (isUnencoded(entry, name, directory) && roots.stream().noneMatch(root -> root.startsWith(entry))) {
-                if (!Files.isDirectory(entry) || !list(entry).isEmpty()) {
+                if (!Files.isDirectory(entry)
+                        || list(entry).stream().anyMatch(file -> !file.endsWith(RollbackMarker.NAME))) {
                     found.add(entry);
                 }
             } else if (depth < DEPTH_MAX && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {

@@ -2,7 +2,6 @@ package io.zookit.cli.common;
 
 import io.zookit.model.Escapes;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.UnchangedStorage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,8 @@ public final class Console {
     }
 
     public static void printRepairs(DataLocation.Opened opened, PrintWriter out) {
-        if (opened.storage() instanceof UnchangedStorage view && view.isView()) {
-            printPendingRepairs(view, out);
+        if (opened.storage() != opened.files()) {
+            printPendingRepairs(opened.storage(), out);
             return;
         }
         opened.storage().repairs().forEach(repair -> out.println("repaired: " + repair));

@@ -90,16 +90,20 @@ public final class CreatedFiles {
         return left;
     }
 
-    /** Deletes the new files. The caller must hold the storage's lock, so that no other process writes there. */
-    void remove() {
-        remove(now());
+    /** Deletes the new files in some places, where no other process may be writing. */
+    void removeBelow(List<Path> places) {
+        remove(now().stream()
+                .filter(path -> places.stream()
+                        .anyMatch(
+                                place -> path.startsWith(place.toAbsolutePath().normalize())))
+                .toList());
     }
 
     /**
      * Cleans up after a failed attempt to open a storage: deletes new directories that contain only empty files. Files
      * created by a running server that holds the lock are left alone.
      */
-    void removeEmpty() {
+    public void removeEmpty() {
         for (Path folder : now()) {
             if (Files.isDirectory(folder)) {
                 List<Path> files = all(folder, 1);

@@ -2,14 +2,12 @@ package io.zookit.cli.common;
 
 import io.zookit.config.Problem;
 import io.zookit.integrity.Damage;
+import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.IntegrityOptions;
-import io.zookit.integrity.StoredValues;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.UnchangedStorage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,33 +23,18 @@ public final class DataCheck implements AutoCloseable {
     private final IntegrityOptions options;
     private final List<Damage> found = new ArrayList<>();
     private final Runnable closer;
-    private final Storage storage;
-    private final IntegrityCheck check;
-    private final StoredValues values;
-    private final boolean open;
+    private final InspectedData data;
 
     /** Opens the storage, and checks the values and the end of the log. */
     public DataCheck(DataLocation place, ToolContext context) {
         options = IntegritySettings.of(place.config());
-        Storage files = place.load(context);
-        Optional<Storage> view = files.readOnlyView();
-        storage = view.orElseGet(() -> new UnchangedStorage(files));
-        closer = view.isPresent()
-                ? storage::close
-                : new DataLocation.Opened(storage, CreatedFiles.since(place.directories()))::close;
-        check = new IntegrityCheck(storage, options);
+        Storage files = place.loadForReading(context);
+        closer = files.readOnlyView().isPresent()
+                ? files::close
+                : new DataLocation.Opened(files, CreatedFiles.since(place.directories()))::close;
         try {
-            Optional<StoredValues> early = files.archive()
-                    .flatMap(StorageArchive::values)
-                    .map(store -> new StoredValues(store, files.location()));
-            check.open().ifPresent(found::add);
-            open = found.isEmpty();
-            values = early.isPresent()
-                    ? early.get()
-                    : new StoredValues(open ? storage.values() : StoredValues.withoutOpening(files), files.location());
-            if (open) {
-                found.addAll(check.values(values));
-            }
+            data = InspectedData.unlocked(files, options);
+            found.addAll(data.findings());
         } catch (RuntimeException failure) {
             closer.run();
             throw failure;
@@ -72,7 +55,7 @@ public final class DataCheck implements AutoCloseable {
             return new Result(List.of(Problem.warning(interrupted.get())), true);
         }
         if (!place.hasFolder()
-                || (!mayLock && place.load(context).readOnlyView().isEmpty())) {
+                || (!mayLock && place.loadForReading(context).readOnlyView().isEmpty())) {
             return new Result(List.of(), false);
         }
         Result result = read(place, context);
@@ -99,20 +82,18 @@ public final class DataCheck implements AutoCloseable {
 
     /** Returns the storage, unless damage prevents opening it. */
     public Optional<Storage> storage() {
-        return open ? Optional.of(storage) : Optional.empty();
+        return data.storage();
     }
 
     /** Returns whether there is no data, and no sign that there has been any. */
     public boolean isEmpty() {
-        return found.isEmpty()
-                && storage.log().lastZxid() == 0
-                && storage.snapshots().zxids().isEmpty();
+        return found.isEmpty() && data.isEmpty();
     }
 
     /** Reads the files that a restart needs, without building a tree, and adds any damage to the {@link #findings}. */
     public void readState() {
         if (!hasLostState()) {
-            found.addAll(check.state(() -> {}));
+            found.addAll(new IntegrityCheck(data.requireStorage(), options).state(() -> {}));
         }
     }
 
@@ -135,16 +116,21 @@ public final class DataCheck implements AutoCloseable {
     }
 
     public boolean stopsStartup(Damage damage) {
-        return damage.cost() == Damage.Cost.STATE && !values.hasPeers(options);
+        return damage.cost() == Damage.Cost.STATE && !data.values().hasPeers(options);
     }
 
     /** Returns the damage, its cost and any remedy. */
     public String advice(Damage damage) {
-        return damage.text() + (damage.cost() == Damage.Cost.STATE ? ". " + values.remedy(options) : "") + ".";
+        return damage.text()
+                + (damage.cost() == Damage.Cost.STATE ? ". " + data.values().remedy(options) : "") + ".";
     }
 
     @Override
     public void close() {
-        closer.run();
+        try {
+            data.close();
+        } finally {
+            closer.run();
+        }
     }
 }

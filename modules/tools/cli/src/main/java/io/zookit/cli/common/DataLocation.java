@@ -2,29 +2,38 @@ package io.zookit.cli.common;
 
 import io.zookit.config.Config;
 import io.zookit.integrity.Damage;
+import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityCheck;
+import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
+import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.InstalledStorages;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
+import io.zookit.storage.LostLog;
+import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageResolver;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
-import io.zookit.storage.UnchangedStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,16 +50,26 @@ public record DataLocation(String text, Config config) {
             "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
 
     /** The id of the storage plugin that uses Apache ZooKeeper's file format. */
-    public static final String APACHE_STORAGE = "files";
+    public static final String APACHE_STORAGE = StoredData.FILES;
 
     private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
 
     /**
      * @param text {@code [STORAGE:]FILE} for a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the
-     *     default storage is the configured one, or the one with the newest data in the directories
+     *     default storage is the one that a server would use
      */
     public static DataLocation parse(String text, ToolContext context) {
-        Matcher form = FORM.matcher(ofDirectories(text));
+        return parseTarget(text, context).resolved();
+    }
+
+    /** Returns this location with the storage that a server would use. */
+    public DataLocation resolved() {
+        return new DataLocation(text, StorageResolver.resolve(config));
+    }
+
+    /** Like {@link #parse}, for new data: without {@code plugin.storage}, a configuration file means the default storage. */
+    public static DataLocation parseTarget(String text, ToolContext context) {
+        Matcher form = FORM.matcher(ofDirectories(text, context));
         if (!form.matches() || hasRoot(form.group())) {
             return new DataLocation(text, Config.read(List.of(text), context.serverProperties()));
         }
@@ -58,7 +77,7 @@ public record DataLocation(String text, Config config) {
             DataLocation configured =
                     new DataLocation(text, Config.read(List.of(form.group(2)), context.serverProperties()));
             return configured.storage().equals(form.group(1))
-                    ? configured
+                    ? new DataLocation(text, configured.config().withDefaultPlugin("storage", form.group(1)))
                     : configured.withStorage(text, form.group(1));
         }
         Config.Builder builder =
@@ -107,39 +126,37 @@ public record DataLocation(String text, Config config) {
     }
 
     /** Prepends the storage id if the text consists only of directories. */
-    private static String ofDirectories(String text) {
-        List<StoredData> found = new ArrayList<>();
-        for (String each : text.split(",", 2)) {
-            if (!isDirectory(each)) {
-                return text;
-            }
-            try {
-                found.addAll(StoredData.in(Path.of(each)));
-            } catch (IOException e) {
-                throw new ToolException(each + " cannot be read: " + e);
-            }
+    private static String ofDirectories(String text, ToolContext context) {
+        String[] names = text.split(",", 2);
+        if (!Stream.of(names).allMatch(DataLocation::isDirectory)) {
+            return text;
         }
-        String[] directories = text.split(",", 2);
+        Config config = Config.of(Map.of("dataDir", names[0], "dataLogDir", names[names.length - 1]));
         try {
-            Optional<String> owner = StorageOwnership.read(
-                            Path.of(directories[0]), Path.of(directories[directories.length - 1]))
-                    .owner();
-            if (owner.isPresent()) {
-                return owner.get() + ":" + text;
+            StorageOwnership ownership = StorageOwnership.read(config);
+            Optional<String> owner = DataSwap.isPending(config)
+                    ? ownership.recordedOwner().or(() -> Optional.of(APACHE_STORAGE))
+                    : ownership.owner();
+            Set<String> found =
+                    new TreeSet<>(owner.isPresent() ? List.of(owner.get()) : StorageResolver.candidates(ownership));
+            for (Path directory : found.isEmpty() ? Directories.of(config) : List.<Path>of()) {
+                StoredData.in(directory, InstalledStorages.of(config, context.pluginSource()))
+                        .forEach(data -> found.add(data.storage()));
             }
+            if (found.size() != 1) {
+                throw new ToolException(text
+                        + (found.isEmpty()
+                                ? " holds no data"
+                                : " holds the data of " + found + ". Specify STORAGE:" + text));
+            }
+            return found.iterator().next() + ":" + text;
         } catch (IOException e) {
             throw new ToolException(text + " cannot be read: " + e);
         }
-        return found.stream()
-                .max(Comparator.comparingLong(StoredData::newestName))
-                .map(newest -> newest.storage() + ":" + text)
-                .orElseThrow(() -> new ToolException(text + " holds no data"));
     }
 
     public List<Path> directories() {
-        return config.dataDir().equals(config.dataLogDir())
-                ? List.of(config.dataDir())
-                : List.of(config.dataDir(), config.dataLogDir());
+        return Directories.of(config);
     }
 
     /**
@@ -149,7 +166,7 @@ public record DataLocation(String text, Config config) {
      */
     public Opened read(ToolContext context) {
         requireDirectories();
-        return requireData(openAny(new UnchangedStorage(load(context))));
+        return requireData(inspect(context));
     }
 
     /** Like {@link #read}, but fails if the log lacks a write that was durable, as the startup would. */
@@ -172,27 +189,27 @@ public record DataLocation(String text, Config config) {
 
     /** Like {@link #readComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
     public Opened open(ToolContext context) {
+        requireNoZooKeeper();
+        readComplete(context).close();
+        return openForWriting(context);
+    }
+
+    /** Fails if Apache ZooKeeper visibly uses these files. */
+    public void requireNoZooKeeper() {
         ProcessHandle.allProcesses().filter(this::hasLogOpen).findAny().ifPresent(process -> {
             throw new ToolException(text + " is in use by process " + process.pid()
                     + ", which has its log open; nothing was changed. Stop that process first");
         });
-        Opened opened = readComplete(context);
-        try {
-            return new Opened(((UnchangedStorage) opened.storage()).openForWriting(), opened.newcomers());
-        } catch (RuntimeException failure) {
-            opened.close();
-            throw failure;
-        }
     }
 
     /** Detects a running Apache ZooKeeper, which does not lock its directories. Only Linux shows the open files. */
     private boolean hasLogOpen(ProcessHandle process) {
-        if (!storage().equals(APACHE_STORAGE) || process.equals(ProcessHandle.current())) {
+        if (process.equals(ProcessHandle.current())) {
             return false;
         }
         try (Stream<Path> descriptors = Files.list(Path.of("/proc", Long.toString(process.pid()), "fd"))) {
             String logs = config.dataLogDir()
-                    .resolve("version-2")
+                    .resolve(StoredData.APACHE_FOLDER)
                     .toRealPath()
                     .resolve("log.")
                     .toString();
@@ -212,10 +229,21 @@ public record DataLocation(String text, Config config) {
 
     private Opened requireData(Opened opened) {
         if (opened.isEmpty()) {
-            opened.undo();
+            discard(opened);
             throw noData();
         }
         return opened;
+    }
+
+    /** Closes an empty storage, and deletes what opening it has created. A server may be writing another storage's files. */
+    public void discard(Opened empty) {
+        List<Path> own = new ArrayList<>(empty.files().paths());
+        own.addAll(paths());
+        try {
+            empty.close();
+        } finally {
+            empty.newcomers().removeBelow(own);
+        }
     }
 
     /** Describes a repair that has moved some or all of the files, and has not started the new storage yet. */
@@ -233,6 +261,7 @@ public record DataLocation(String text, Config config) {
 
     /** Fails if a data directory is missing, or the files are partly set aside. */
     public void requireDirectories() {
+        DataSwap.requireNonePending(config);
         interruptedRepair().ifPresent(problem -> {
             throw new ToolException(text + ": " + problem);
         });
@@ -259,7 +288,7 @@ public record DataLocation(String text, Config config) {
         if (hasFolder() && holdsData(context)) {
             throw notEmpty();
         }
-        Opened opened = openAny(load(context));
+        Opened opened = openForWriting(context);
         if (!opened.isEmpty()) {
             opened.close();
             throw notEmpty();
@@ -267,7 +296,7 @@ public record DataLocation(String text, Config config) {
         return opened;
     }
 
-    private ToolException notEmpty() {
+    public ToolException notEmpty() {
         return new ToolException(text
                 + " already contains data; nothing was changed. Specify an empty location, or rename the old data with"
                 + " --set-aside");
@@ -275,9 +304,9 @@ public record DataLocation(String text, Config config) {
 
     /** Returns whether this storage has data here. The data must not be in use. */
     public boolean holdsData(ToolContext context) {
-        Opened opened = openAny(new UnchangedStorage(load(context)));
+        Opened opened = inspect(context);
         if (opened.isEmpty()) {
-            opened.undo();
+            discard(opened);
             return false;
         }
         opened.close();
@@ -304,7 +333,7 @@ public record DataLocation(String text, Config config) {
     }
 
     public StorageOwnership ownership() throws IOException {
-        return StorageOwnership.read(config.dataDir(), config.dataLogDir());
+        return StorageOwnership.read(config);
     }
 
     /** Records an open storage as the owner of this location. */
@@ -352,17 +381,54 @@ public record DataLocation(String text, Config config) {
         return !paths().isEmpty();
     }
 
-    private Opened openAny(Storage storage) {
-        CreatedFiles newcomers = CreatedFiles.since(directories());
-        Opened opened = new Opened(storage, newcomers);
+    /** Like {@link #load}, without the wrappers, because opening those changes the files. */
+    public Storage loadForReading(ToolContext context) {
+        return new DataLocation(text, StorageSelection.withoutWrappers(config)).load(context);
+    }
+
+    /** Opens the storage for writing, without any check of its data. */
+    public Opened openForWriting(ToolContext context) {
+        Storage files = load(context);
+        return openAny(files, newcomers -> {
+            files.open();
+            return new Opened(files, newcomers);
+        });
+    }
+
+    private Opened inspect(ToolContext context) {
+        Storage files = loadForReading(context);
+        return openAny(files, newcomers -> {
+            IntegrityOptions options = IntegritySettings.of(config);
+            InspectedData data =
+                    isReadOnlyCopy() ? InspectedData.unlocked(files, options) : new InspectedData(files, options);
+            if (data.storage().isEmpty()) {
+                data.close();
+            }
+            return new Opened(data.requireStorage(), files, newcomers);
+        });
+    }
+
+    /** Returns whether the files cannot be locked by this user, and are not locked by a server. */
+    private boolean isReadOnlyCopy() {
         try {
-            storage.open();
-            return opened;
+            List<Path> paths = paths();
+            return !paths.stream().allMatch(Files::isWritable) && !StorageLocks.isHeld(paths);
+        } catch (IOException e) {
+            throw new ToolException(text + " cannot be read: " + e);
+        }
+    }
+
+    private Opened openAny(Storage storage, Function<CreatedFiles, Opened> opener) {
+        CreatedFiles newcomers = CreatedFiles.since(directories());
+        try {
+            return opener.apply(newcomers);
         } catch (RuntimeException e) {
             storage.close();
             newcomers.removeEmpty();
             newcomers.giveToOwners();
-            if (e instanceof StorageException && omitsLogDirectory()) {
+            if (e instanceof StorageException
+                    && mayOmitLogDirectory()
+                    && paths().stream().anyMatch(path -> Files.exists(path.resolve(LostLog.MARKER)))) {
                 throw new ToolException(text + " was written with a separate dataLogDir. Specify " + storage()
                         + ":PATH/zoo.cfg, or " + storage() + ":" + config.dataDir() + ",DATALOGDIR");
             }
@@ -370,10 +436,9 @@ public record DataLocation(String text, Config config) {
         }
     }
 
-    /** Returns whether only a data directory was given, although its storage has recorded a log elsewhere. */
-    private boolean omitsLogDirectory() {
+    /** Returns whether only a data directory was given, and it has no log. */
+    public boolean mayOmitLogDirectory() {
         return isDirectory(text.replaceFirst("^" + Pattern.quote(storage() + ":"), ""))
-                && paths().stream().anyMatch(path -> Files.exists(path.resolve("dataLogDir")))
                 && files().stream()
                         .noneMatch(file -> String.valueOf(file.getFileName()).startsWith("log."));
     }
@@ -381,24 +446,21 @@ public record DataLocation(String text, Config config) {
     /**
      * An open storage whose new files can be removed again. On a normal close, the owner of each new file is set to the
      * owner of its directory.
+     *
+     * @param storage the plugin's storage {@code files}, or a view of it that changes nothing
      */
-    public record Opened(Storage storage, CreatedFiles newcomers) implements AutoCloseable {
+    public record Opened(Storage storage, Storage files, CreatedFiles newcomers) implements AutoCloseable {
+        public Opened(Storage files, CreatedFiles newcomers) {
+            this(files, files, newcomers);
+        }
+
         public boolean isEmpty() {
             return storage.log().lastZxid() == 0 && storage.snapshots().zxids().isEmpty();
         }
 
-        /** Closes the storage and deletes all files created since it was opened. */
-        public void undo() {
-            try {
-                storage.close();
-            } finally {
-                newcomers.remove();
-            }
-        }
-
         @Override
         public void close() {
-            try {
+            try (files) {
                 storage.close();
             } finally {
                 newcomers.giveToOwners();

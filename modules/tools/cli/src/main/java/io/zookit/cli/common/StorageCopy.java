@@ -6,29 +6,18 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageAdapters;
-import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A temporary copy of a storage's files, which a tool can open without changing the originals. Only the files of the standard
- * storages may be copied while their server runs; see {@link LocalServer}.
+ * A temporary copy of a stopped storage that has no read-only view, which a tool can open without changing the originals.
  */
 public final class StorageCopy {
-    /** The part of the data that the caller needs. */
-    public enum Scope {
-        NEWEST_STATE,
-        HISTORY
-    }
 
     private final DataLocation place;
     private final Path directory;
@@ -41,8 +30,11 @@ public final class StorageCopy {
     /**
      * Opens a copy, passes it to a function, and deletes it. A storage whose files are unknown is opened in place, which
      * fails while its server runs.
+     *
+     * @param mayBeDamaged whether the function can read the archive of a storage that fails to open
      */
-    public static <T> T read(DataLocation place, ToolContext context, Scope scope, Function<Storage, T> reader) {
+    public static <T> T read(
+            DataLocation place, ToolContext context, boolean mayBeDamaged, Function<Storage, T> reader) {
         if (!place.hasFolder()) {
             try (DataLocation.Opened opened = place.read(context)) {
                 return reader.apply(opened.storage());
@@ -51,7 +43,7 @@ public final class StorageCopy {
         try {
             StorageCopy copy = new StorageCopy(place, Files.createTempDirectory("zookit-copy"));
             try {
-                return copy.read(context, scope, reader);
+                return copy.read(context, mayBeDamaged, reader);
             } finally {
                 copy.delete();
             }
@@ -61,13 +53,9 @@ public final class StorageCopy {
         }
     }
 
-    private <T> T read(ToolContext context, Scope scope, Function<Storage, T> reader) throws IOException {
+    private <T> T read(ToolContext context, boolean mayBeDamaged, Function<Storage, T> reader) throws IOException {
         String storage = place.storage();
-        if (scope == Scope.HISTORY || !StorageOwnership.isStandard(storage.substring(storage.lastIndexOf('+') + 1))) {
-            copyAll();
-        } else {
-            copyNewestState();
-        }
+        copyAll();
         Config config = StorageAdapters.configuration(
                 place.config(),
                 storage,
@@ -78,7 +66,7 @@ public final class StorageCopy {
                 copy.open();
             } catch (CorruptStorageException | UnreadableStorageException damaged) {
                 // A history query reads up to the damage, and reports it.
-                if (scope == Scope.NEWEST_STATE || copy.archive().isEmpty()) {
+                if (!mayBeDamaged || copy.archive().isEmpty()) {
                     throw damaged;
                 }
             }
@@ -99,33 +87,6 @@ public final class StorageCopy {
                 }
             }
         }
-    }
-
-    /** Links the newest snapshot. The later logs are copied, because opening a storage truncates an incomplete write. */
-    private void copyNewestState() throws IOException {
-        List<Path> files = place.files();
-        Optional<Path> snapshot = newest(files, "snapshot", Long.MAX_VALUE);
-        long firstLogZxid = snapshot.flatMap(file -> newest(files, "log", StoredData.zxidOf(file)))
-                .map(StoredData::zxidOf)
-                .orElse(0L);
-        if (snapshot.isPresent()) {
-            Files.createSymbolicLink(counterpart(snapshot.get()), snapshot.get().toRealPath());
-        }
-        for (Path file : files) {
-            if (is(file, "log") && StoredData.zxidOf(file) >= firstLogZxid) {
-                Files.copy(file, counterpart(file));
-            }
-        }
-    }
-
-    private static Optional<Path> newest(List<Path> files, String kind, long zxidMax) {
-        return files.stream()
-                .filter(file -> is(file, kind) && StoredData.zxidOf(file) <= zxidMax)
-                .max(Comparator.comparingLong(StoredData::zxidOf));
-    }
-
-    private static boolean is(Path file, String kind) {
-        return String.valueOf(file.getFileName()).startsWith(kind);
     }
 
     /** Returns the place of a file in the copy, which mirrors its absolute path, and creates the parent. */

@@ -1,33 +1,29 @@
 package io.zookit.cli.common;
 
-import io.zookit.integrity.SnapshotDigestCheck;
-import io.zookit.integrity.StateReader;
+import io.zookit.kernel.NamedThreads;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
+import io.zookit.persistence.RecoveredSessions;
+import io.zookit.persistence.Recovery;
+import io.zookit.persistence.RecoveryListener;
+import io.zookit.persistence.RecoveryProgress;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.CorruptStorageException;
-import io.zookit.spi.storage.LogReader;
-import io.zookit.spi.storage.SnapshotSink;
-import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.NodeCapture;
+import io.zookit.tree.Outcome;
 import io.zookit.tree.SnapshotWalk;
 import io.zookit.tree.TreeListener;
-import io.zookit.tree.TreeLoader;
 import io.zookit.tree.TreeOptions;
 import io.zookit.wire.BlockContent;
 import io.zookit.wire.BlockEncoder;
-import io.zookit.wire.JuteReader;
 import io.zookit.wire.Leaves;
-import io.zookit.wire.LoggedTxn;
-import io.zookit.wire.TxnCodec;
-import io.zookit.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,27 +31,43 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a server would recover: the newest valid snapshot plus the log after it. Follows the server's recovery
- * rules, but collects the warnings instead of logging them.
+ * The state that a server would recover: the newest valid snapshot plus the log after it. It wraps the server's
+ * {@link Recovery}, and collects the warnings instead of logging them.
  */
 public final class StoredState {
     private static final int NODES_PER_STEP = 10_000;
 
-    private final DataTree tree = new DataTree(new TreeOptions(true, true));
-    private final SortedMap<Long, Integer> sessions = new TreeMap<>();
-    private final List<String> warnings = new ArrayList<>();
-    private long snapshotZxid;
-    private boolean snapshotHasDigest;
-    private long replayed;
-    private long exactFrom;
-    private long mismatches;
-    private long firstMismatch;
-    private boolean differs;
+    private final Findings findings;
+    private final Recovery<Sessions> recovery;
+    private final Recovery.Recovered<Sessions> recovered;
+    private final DataTree tree;
+    private final SortedMap<Long, Integer> sessions;
 
-    private StoredState() {}
+    private StoredState(
+            Storage storage,
+            Consumer<StorageException> onDamage,
+            Function<Recovery<Sessions>, Recovery.Recovered<Sessions>> step) {
+        findings = new Findings(onDamage);
+        recovery = new Recovery<>(
+                storage,
+                new TreeOptions(true, true),
+                ServerClock.system(),
+                new RecoveryProgress(),
+                new NamedThreads("tool", "recovery"),
+                loaded -> new Sessions(new TreeMap<>()),
+                findings);
+        recovered = step.apply(recovery);
+        tree = recovered.tree();
+        sessions = recovered.sessions().timeouts();
+    }
+
+    private static void fail(StorageException damage) {
+        throw damage;
+    }
 
     /**
      * Recovers the state.
@@ -71,49 +83,17 @@ public final class StoredState {
      * that the snapshot may contain. {@link #replayRest} applies the others.
      */
     public static StoredState committed(Storage storage, long committedZxid) {
-        return SnapshotDigestCheck.recover(digestCheck -> recover(storage, committedZxid, digestCheck, failure -> {
-            throw failure;
-        }));
+        return new StoredState(storage, StoredState::fail, recovery -> recovery.recoverUpTo(committedZxid));
     }
 
     /** Recovers the state up to the first damage, which is passed to a handler. */
     public static StoredState upToDamage(Storage storage, Consumer<StorageException> onDamage) {
-        return SnapshotDigestCheck.recover(digestCheck -> recover(storage, Long.MAX_VALUE, digestCheck, onDamage));
+        return new StoredState(storage, onDamage, recovery -> recovery.recoverUpTo(Long.MAX_VALUE));
     }
 
-    private static StoredState recover(
-            Storage storage, long committedZxid, SnapshotDigestCheck digestCheck, Consumer<StorageException> onDamage) {
-        List<String> skipped = new ArrayList<>();
-        StateReader reader = new StateReader(storage, failure -> skipped.add("passed over: " + failure.getMessage()));
-        StoredState state = reader.loadSnapshot(zxid -> ofSnapshot(storage.snapshots(), zxid, digestCheck))
-                .orElseGet(StoredState::new);
-        state.warnings.addAll(skipped);
-        digestCheck.accepted().ifPresent(mismatch -> {
-            state.warnings.add("used despite a digest mismatch: " + mismatch);
-            state.differs = true;
-        });
-        try {
-            reader.replay((zxid, record) -> {
-                if (zxid <= Math.max(committedZxid, state.exactFrom)) {
-                    state.apply(storage, zxid, record);
-                }
-            });
-        } catch (StorageException failure) {
-            if (!failure.isDamage() || (digestCheck.hasRejected() && failure instanceof CorruptStorageException)) {
-                throw failure;
-            }
-            onDamage.accept(failure);
-        }
-        return state;
-    }
-
-    /** Applies the rest of the log. */
-    public void replayRest(Storage storage) {
-        try (LogReader reader = storage.log().read(zxid())) {
-            while (reader.next()) {
-                apply(storage, reader.zxid(), reader.record());
-            }
-        }
+    /** Applies the rest of the log. The storage must still be open. */
+    public void replayRest() {
+        recovery.replayRest(recovered);
     }
 
     /**
@@ -121,59 +101,8 @@ public final class StoredState {
      *
      * @throws CorruptStorageException if it is corrupt
      */
-    public static StoredState ofSnapshot(SnapshotStore snapshots, long zxid) {
-        return ofSnapshot(snapshots, zxid, SnapshotDigestCheck.rejecting());
-    }
-
-    private static StoredState ofSnapshot(SnapshotStore snapshots, long zxid, SnapshotDigestCheck digestCheck) {
-        StoredState state = new StoredState();
-        try {
-            state.load(snapshots, zxid, digestCheck);
-        } catch (BrokenSnapshotException | WireFormatException malformed) {
-            throw new CorruptStorageException(
-                    "snapshot of " + Zxid.text(zxid) + ": " + malformed.getMessage(), malformed);
-        }
-        return state;
-    }
-
-    private void load(SnapshotStore snapshots, long zxid, SnapshotDigestCheck digestCheck) {
-        Loading loading = new Loading(tree.startLoad());
-        snapshots.read(zxid, loading);
-        loading.loader.finish(zxid);
-        snapshotZxid = zxid;
-        snapshotHasDigest = loading.digest != null;
-        digestCheck.compare(zxid, loading.digest, tree.digest());
-    }
-
-    private void apply(Storage storage, long zxid, ByteBuffer record) {
-        LoggedTxn logged = decode(storage, zxid, record);
-        tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
-        replayed++;
-        if (logged.txn() instanceof Txn.CreateSession open) {
-            sessions.put(logged.header().sessionId(), open.timeoutMillis());
-        } else if (logged.txn() instanceof Txn.CloseSession) {
-            sessions.remove(logged.header().sessionId());
-        }
-        LoggedTxn.Digest digest = logged.digest();
-        if (digest != null && digest.version() == LoggedTxn.Digest.CURRENT_VERSION && zxid >= exactFrom) {
-            differs = digest.value() != tree.digest();
-            firstMismatch = mismatches == 0 ? zxid : firstMismatch;
-            mismatches += differs ? 1 : 0;
-        }
-    }
-
-    /**
-     * Decodes a log record.
-     *
-     * @throws CorruptStorageException if it is malformed
-     */
-    public static LoggedTxn decode(Storage storage, long zxid, ByteBuffer record) {
-        try {
-            return TxnCodec.read(new JuteReader(record));
-        } catch (WireFormatException malformed) {
-            throw new CorruptStorageException(storage.location() + ": the record of " + Zxid.text(zxid)
-                    + " is not a valid transaction: " + malformed.getMessage());
-        }
+    public static StoredState ofSnapshot(Storage storage, long zxid) {
+        return new StoredState(storage, StoredState::fail, recovery -> recovery.loadSnapshot(zxid));
     }
 
     /**
@@ -247,59 +176,93 @@ public final class StoredState {
 
     /** Returns the zxid of the loaded snapshot, or 0 if there was none. */
     long snapshotZxid() {
-        return snapshotZxid;
+        return recovered.snapshotZxid();
     }
 
     /** Returns whether the tree differs from the last recorded digest. */
     public boolean differsFromLog() {
-        return differs;
+        return findings.differs;
     }
 
     public boolean snapshotHasDigest() {
-        return snapshotHasDigest;
+        return recovery.snapshotHasDigest();
     }
 
     /** Returns the number of transactions replayed from the log. */
     public long replayed() {
-        return replayed;
+        return recovered.replayed();
     }
 
     /** Returns the warnings: problems that would not prevent startup. */
     public List<String> warnings() {
-        List<String> all = new ArrayList<>(warnings);
-        if (mismatches > 0) {
-            all.add(mismatches + " transactions, the first " + Zxid.text(firstMismatch)
+        List<String> all = new ArrayList<>(findings.warnings);
+        if (findings.mismatches > 0) {
+            all.add(findings.mismatches + " transactions, the first " + Zxid.text(findings.firstMismatch)
                     + ", have a recorded digest that differs from the digest after replay");
         }
         return all;
     }
 
-    private final class Loading implements SnapshotSink {
-        private final TreeLoader loader;
-        private @Nullable Long digest;
-
-        Loading(TreeLoader loader) {
-            this.loader = loader;
+    private record Sessions(SortedMap<Long, Integer> timeouts) implements RecoveredSessions {
+        @Override
+        public void add(long id, int timeoutMillis) {
+            timeouts.put(id, timeoutMillis);
         }
 
         @Override
-        public void session(long id, int timeoutMillis) {
-            sessions.put(id, timeoutMillis);
+        public void replayed(TxnHeader header, Txn txn, int recordBytes, Outcome outcome) {
+            if (txn instanceof Txn.CreateSession open) {
+                add(header.sessionId(), open.timeoutMillis());
+            } else if (txn instanceof Txn.CloseSession) {
+                timeouts.remove(header.sessionId());
+            }
         }
 
         @Override
-        public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-            loader.node(path, data, acl, stat);
+        public int size() {
+            return timeouts.size();
+        }
+    }
+
+    private static final class Findings implements RecoveryListener {
+        private final Consumer<StorageException> onDamage;
+        private final List<String> warnings = new ArrayList<>();
+        private long mismatches;
+        private long firstMismatch;
+        private boolean differs;
+
+        Findings(Consumer<StorageException> onDamage) {
+            this.onDamage = onDamage;
         }
 
         @Override
-        public void mayHoldLater(long zxid) {
-            exactFrom = zxid;
+        public void begins() {
+            warnings.clear();
+            mismatches = 0;
+            differs = false;
         }
 
         @Override
-        public void end(@Nullable Long recorded) {
-            digest = recorded;
+        public void skippedSnapshot(StorageException failure) {
+            warnings.add("passed over: " + failure.getMessage());
+        }
+
+        @Override
+        public void acceptedMismatch(String description) {
+            warnings.add("used despite a digest mismatch: " + description);
+            differs = true;
+        }
+
+        @Override
+        public void compared(long zxid, long recorded, long computed, boolean diverged) {
+            differs = recorded != computed;
+            firstMismatch = mismatches == 0 ? zxid : firstMismatch;
+            mismatches += differs ? 1 : 0;
+        }
+
+        @Override
+        public void damagedLog(StorageException damage) {
+            onDamage.accept(damage);
         }
     }
 }

@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "The check covers plugins, key stores, JAAS logins, listen addresses and the files that a restart"
                     + " needs, and applies the zookeeper.* properties and the heap size of SERVER_JVMFLAGS. It does not"
-                    + " report ports that another process holds. While a server runs, it does not compare the data of"
-                    + " different storages, and it loads the data only if the machine or container has memory for two heaps."
+                    + " report ports that another process holds. While a server runs, it"
+                    + " loads the data only if the machine or container has memory for two heaps."
                     + " The last line names the checks that were skipped.",
             "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, refuse writes or lack the"
                     + " settings of an unread environment file, 2 it would not start."
@@ -67,8 +67,7 @@ public final class CheckConfigCommand extends ToolCommand {
     @Option(
             names = "--skip-data-size",
             description =
-                    "Do not load the stored data to compare it with limits.dataBytes, which needs as much memory as the server,"
-                            + " and temporary disk space for the recent log.")
+                    "Do not load the stored data to compare it with limits.dataBytes, which needs as much memory as the server.")
     private boolean skipDataSize;
 
     @Option(names = "--effective", description = "Also print each value in effect and its origin. Secrets are masked.")
@@ -108,6 +107,10 @@ public final class CheckConfigCommand extends ToolCommand {
                 : ServerCheck.onThisMachine(place, false, context);
         List<Problem> problems = new ArrayList<>(check.problems());
         boolean valid = Problem.errorsOf(problems).isEmpty();
+        if (valid && (!configOnly || Files.isWritable(config.dataDir()))) {
+            place = place.resolved();
+            config = place.config();
+        }
         if (oldBuild == null && valid) {
             problems.addAll(MigrationNotes.unlessMigrated(config, verbose || configOnly));
         }

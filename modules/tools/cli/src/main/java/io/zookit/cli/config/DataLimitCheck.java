@@ -7,8 +7,11 @@ import io.zookit.cli.common.StoredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Problem;
+import io.zookit.integrity.InspectedData;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.tree.HeapLayout;
@@ -16,8 +19,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Compares a server's stored data with {@code limits.dataBytes}. It reads a {@link StorageCopy}, so a server with a standard
- * storage may be running.
+ * Compares a server's stored data with {@code limits.dataBytes}. If the storage has a read-only view, the server may be
+ * running.
  */
 final class DataLimitCheck {
     /** The percentage of the limit from which the server logs a warning. */
@@ -61,12 +64,7 @@ final class DataLimitCheck {
                         ", because a server is running and the memory is too small for a second heap");
             }
             HeapLayout layout = new HeapLayout(heap.compressedReferences(), heap.regionBytes());
-            return finding(
-                    StorageCopy.read(place, context, StorageCopy.Scope.NEWEST_STATE, copy -> StoredState.of(copy)
-                            .tree()
-                            .heapBytes(layout)),
-                    limit,
-                    heap);
+            return finding(load(place, context).tree().heapBytes(layout), limit, heap);
         } catch (IOException | StorageException | ToolException unreadable) {
             return Result.notCompared(": " + unreadable.getMessage());
         } catch (OutOfMemoryError tooLarge) {
@@ -87,5 +85,16 @@ final class DataLimitCheck {
                         + " the limit of " + limit + " bytes (limits.dataBytes, with a heap of " + heap.maxBytes()
                         + " bytes). Above the limit, the server starts but refuses writes that add data. Increase the heap (ZK_SERVER_HEAP or -Xmx) or delete znodes.");
         return new Result(Optional.of(warning), true, used > limit);
+    }
+
+    private static StoredState load(DataLocation place, ToolContext context) {
+        try (Storage files = place.loadForReading(context)) {
+            if (files.readOnlyView().isEmpty()) {
+                return StorageCopy.read(place, context, false, StoredState::of);
+            }
+            try (InspectedData data = InspectedData.unlocked(files, IntegritySettings.of(place.config()))) {
+                return StoredState.of(data.requireStorage());
+            }
+        }
     }
 }

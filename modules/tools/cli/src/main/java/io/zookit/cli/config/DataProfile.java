@@ -5,6 +5,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
+import io.zookit.persistence.Recovery;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tree.DataTree;
@@ -58,7 +59,7 @@ final class DataProfile implements BlockContent {
         }
         try (LogReader log = storage.log().read(0)) {
             while (log.next() && log.zxid() <= zxid) {
-                add(StoredState.decode(storage, log.zxid(), log.record()).txn());
+                add(Recovery.decode(storage, log.zxid(), log.record()).txn());
             }
         }
     }

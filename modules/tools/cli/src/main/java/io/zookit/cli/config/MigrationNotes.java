@@ -1,12 +1,15 @@
 package io.zookit.cli.config;
 
-import io.zookit.cli.common.DataLocation;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
-import java.nio.file.Files;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Names the differences from Apache ZooKeeper that can affect the clients or the jobs of a valid configuration. */
 final class MigrationNotes {
@@ -30,17 +33,17 @@ final class MigrationNotes {
     }
 
     /**
-     * Returns the notes unless the server has moved to the default storage, and so has been migrated.
+     * Returns the notes unless the server has moved to another storage, and so has been migrated.
      *
      * @param always whether to list them without ZooKeeper's data too, instead of counting them
      */
     static List<Problem> unlessMigrated(Config config, boolean always) {
-        if (Files.exists(config.dataDir().resolve("mapdb-1"))) {
+        Set<String> stored = storagesWithData(config);
+        if (stored.contains(StorageSelection.name(config)) && !usesFiles(config)) {
             return List.of();
         }
         List<Problem> notes = of(config);
-        String[] apacheFiles = config.dataDir().resolve("version-2").toFile().list();
-        boolean migrates = apacheFiles != null && apacheFiles.length > 0;
+        boolean migrates = stored.contains(StoredData.FILES);
         return always || migrates || notes.isEmpty()
                 ? notes
                 : List.of(new Problem(
@@ -80,8 +83,7 @@ final class MigrationNotes {
     }
 
     private void sessions() {
-        if (config.mode() == Mode.STANDALONE
-                && Files.isDirectory(config.dataDir().resolve("version-2"))) {
+        if (config.mode() == Mode.STANDALONE && storagesWithData(config).contains(StoredData.FILES)) {
             add(
                     "a standalone server derives session passwords from a secret, so the sessions of ZooKeeper expire at the migration");
         }
@@ -126,8 +128,8 @@ final class MigrationNotes {
     private void files() {
         if (!has("plugin.storage")) {
             add(
-                    "the data is stored in mapdb-1. To keep using version-2 and the jobs that read it, set plugin.storage=files");
-        } else if (config.text("plugin.storage").orElse("").equals(DataLocation.APACHE_STORAGE)) {
+                    "a server that starts empty stores its data in mapdb-1. To use version-2 and the jobs that read it, set plugin.storage=files");
+        } else if (usesFiles(config)) {
             add(
                     "version-2 records where the log ends. A job that restores files must delete value.durablePosition and value.committed there");
         }
@@ -150,5 +152,18 @@ final class MigrationNotes {
 
     private void add(String version, String difference) {
         notes.add(new Problem(Problem.Severity.NOTE, "unlike in ZooKeeper" + version + ", " + difference + "."));
+    }
+
+    private static boolean usesFiles(Config config) {
+        return StorageSelection.name(config).equals(StoredData.FILES);
+    }
+
+    private static Set<String> storagesWithData(Config config) {
+        try {
+            return StorageOwnership.read(config).withData();
+        } catch (IOException unreadable) {
+            // Only a check that needs no access to the data gets here.
+            return Set.of();
+        }
     }
 }

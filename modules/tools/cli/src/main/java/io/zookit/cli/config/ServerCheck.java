@@ -6,13 +6,9 @@ import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
 import io.zookit.server.StartupCheck;
-import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.StorageComparison;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,46 +37,14 @@ public record ServerCheck(List<Problem> problems, List<String> joinProblems, boo
         boolean needsRepair = false;
         if (Problem.errorsOf(problems).isEmpty()) {
             problems.addAll(ListenAddressCheck.run(place.config()));
-            compareStorages(place, context, problems);
-            DataCheck.Result data = DataCheck.run(place, mayLock && !isClientPortInUse(place.config()), context);
+
+            DataCheck.Result data =
+                    DataCheck.run(place.resolved(), mayLock && !isClientPortInUse(place.config()), context);
             problems.addAll(data.problems());
             MembershipCheck.run(place, context).ifPresent(problems::add);
             needsRepair = data.needsRepair();
         }
         return new ServerCheck(problems, check.joinProblems(), needsRepair);
-    }
-
-    /**
-     * Reports an error if another storage plugin holds newer data than the configured one, because the server would
-     * refuse to start. The stored data is opened only if another storage plugin has data too.
-     */
-    private static void compareStorages(DataLocation place, ToolContext context, List<Problem> problems) {
-        try {
-            if (!place.directories().stream().allMatch(Files::isDirectory)
-                    || place.interruptedRepair().isPresent()
-                    || comparison(place, context).others().isEmpty()) {
-                return;
-            }
-            if (isClientPortInUse(place.config())) {
-                problems.add(
-                        Problem.warning("several storages have data below dataDir. They were not compared, because the"
-                                + " client port is in use and a running server's files must not be opened."));
-                return;
-            }
-            if (!place.holdsData(context)) {
-                problems.add(Problem.error("the storage " + place.storage() + " is empty, but "
-                        + String.join(
-                                " and ", comparison(place, context).others().keySet())
-                        + " has data below dataDir. Choose that storage with plugin.storage, or convert the data"
-                        + " (bin/zkTool.sh convert)."));
-                return;
-            }
-            try (DataLocation.Opened opened = place.read(context)) {
-                newerData(place, opened.storage(), context).forEach(finding -> problems.add(Problem.error(finding)));
-            }
-        } catch (IOException | StorageException e) {
-            problems.add(Problem.warning("the storages below dataDir were not compared: " + e.getMessage()));
-        }
     }
 
     /**
@@ -97,18 +61,5 @@ public record ServerCheck(List<Problem> problems, List<String> joinProblems, boo
         } catch (IOException inUse) {
             return true;
         }
-    }
-
-    /** Returns the errors that startup would report for other storage plugins of this server that hold newer data. */
-    public static List<String> newerData(DataLocation place, Storage chosen, ToolContext context) {
-        try {
-            return comparison(place, context).newerThan(chosen);
-        } catch (IOException unreadable) {
-            return List.of("data: " + unreadable);
-        }
-    }
-
-    private static StorageComparison comparison(DataLocation place, ToolContext context) {
-        return new StorageComparison(place.config(), other -> new DataLocation(place.text(), other).load(context));
     }
 }

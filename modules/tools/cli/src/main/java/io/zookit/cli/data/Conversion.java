@@ -1,5 +1,6 @@
 package io.zookit.cli.data;
 
+import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.FileOwner;
 import io.zookit.cli.common.Progress;
@@ -11,28 +12,32 @@ import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Zxid;
+import io.zookit.server.repair.DataSwap;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import io.zookit.storage.StoredExtent;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Converts data to another storage plugin. The copy is read back and compared, and any failure returns the target to
- * its previous state. The source tree and the copied tree are never in memory together, so the conversion needs no more
+ * Converts data to another storage plugin. The copy is read back and compared before it replaces anything.
+ * The source tree and the copied tree are never in memory together, so the conversion needs no more
  * heap than the server.
  */
 final class Conversion {
@@ -47,6 +52,7 @@ final class Conversion {
             StoredValues.FORKED,
             StoredValues.COMMITTED,
             StoredValues.VOTER_LIMITS,
+            StoredValues.CLIENT_DEMAND,
             StoredValues.POSITION);
 
     /** A log may keep appended records in memory until they are synced. */
@@ -57,8 +63,6 @@ final class Conversion {
     private final DataLocation target;
     private final boolean setAside;
     private final PrintWriter out;
-    /** The actions that restore the target, most recent first. */
-    private final Deque<Runnable> undo = new ArrayDeque<>();
 
     Conversion(ToolContext context, DataLocation origin, DataLocation target, boolean setAside, PrintWriter out) {
         this.context = context;
@@ -81,8 +85,8 @@ final class Conversion {
 
         /** Reads a copy back, and throws a {@link ToolException} if it differs. */
         void verify(Storage copy, long snapshotZxid) {
-            StoredState state = StoredState.ofSnapshot(copy.snapshots(), snapshotZxid);
-            state.replayRest(copy);
+            StoredState state = StoredState.ofSnapshot(copy, snapshotZxid);
+            state.replayRest();
             if (!equals(of(state))) {
                 throw new ToolException("the data written to " + copy.location()
                         + " failed verification and was removed. Check the disk");
@@ -95,91 +99,92 @@ final class Conversion {
         }
     }
 
-    /**
-     * The result of writing the copy.
-     *
-     * @param keptIn the directories to which the target's previous data was moved
-     */
-    private record Written(Sum sum, DataLocation.Opened copy, List<Path> keptIn) {}
+    /** Runs the conversion, or completes an interrupted one. */
+    void run() throws IOException {
+        if (DataReplacement.resume(target, out)
+                && target.ownership().recordedOwner().equals(Optional.of(target.storage()))) {
+            finish(new DataReplacement(target));
+            return;
+        }
+        boolean inPlace = origin.isBeside(target);
+        long nowMillis = Surroundings.ofMachine("tool").clock().wallMillis();
+        DataReplacement replacement = new DataReplacement(target);
+        target.requireNoZooKeeper();
+        if (inPlace) {
+            origin.requireNoZooKeeper();
+        }
+        try (DataLocation.Opened source = origin.readComplete(context)) {
+            Console.printRepairs(source, out);
+            requireLog();
+            new ConversionTarget(context, origin, target, setAside).requireReplaceable(source.storage());
+            if (inPlace && !StorageOwnership.isStandard(origin.storage())) {
+                origin.claim(source.files());
+            }
+            replacement.prepare(context, nowMillis, copy -> {
+                Sum sum = copy(source.storage(), copy);
+                sum.verify(copy, copy.snapshots().zxids().get(0));
+                out.println(
+                        "compared: " + sum + ", now in " + target.load(context).location());
+                out.flush();
+            });
+        } catch (OutOfMemoryError tooLarge) {
+            throw new ToolException(
+                    "the tree does not fit in the tool's heap, so nothing was changed. Increase the heap, for example with JVMFLAGS=-Xmx4g");
+        }
+        if (inPlace && !origin.hasFolder() && origin.ownership().storages().contains(origin.storage())) {
+            markConverted();
+        }
+        List<Path> kept = new ArrayList<>(replacement.complete());
+        // The target may have another dataLogDir than its source.
+        for (Path path : inPlace ? origin.paths() : List.<Path>of()) {
+            Path parent = path.resolveSibling("");
+            if (!Files.isSameFile(parent, target.config().dataDir())
+                    && !Files.isSameFile(parent, target.config().dataLogDir())) {
+                kept.add(new DataSwap(origin.config()).setAsideOutside(path, nowMillis));
+            }
+        }
+        kept.forEach(folder -> out.println("the old data is kept in " + folder));
+        finish(replacement);
+    }
 
-    /**
-     * Runs the conversion.
-     *
-     * @param source an open storage
-     * @throws RuntimeException if it fails; the target is then restored
-     */
-    void run(Storage source) {
-        if (setAside && origin.isBeside(target) && target.holdsData(context)) {
-            refuseNewerTarget(StoredExtent.of(source));
+    /** A source without local files cannot be set aside. */
+    private void markConverted() {
+        try (DataLocation.Opened source = origin.openForWriting(context)) {
+            source.storage()
+                    .values()
+                    .put(StoredExtent.GIVEN_TO, target.storage().getBytes(StandardCharsets.UTF_8));
         }
-        Written written;
-        try {
-            written = write(source);
-            compare(written.sum(), written.copy().storage());
-            if (origin.isBeside(target)) {
-                origin.claim(source);
-            }
-            target.claim(written.copy().storage());
-            if (origin.isBeside(target)) {
-                source.values().put(StoredExtent.GIVEN_TO, target.storage().getBytes(StandardCharsets.UTF_8));
-            }
-            written.copy().close();
-        } catch (RuntimeException | Error failure) {
-            undo.forEach(step -> tryStep(step, failure));
-            if (failure instanceof OutOfMemoryError) {
-                throw new ToolException(
-                        "the tree does not fit in the tool's heap, so nothing was changed. Increase the heap, for example"
-                                + " with JVMFLAGS=-Xmx4g");
-            }
-            throw failure;
-        }
-        noteOwner(written.copy().newcomers().giveToOwners().isEmpty());
-        written.keptIn().forEach(folder -> out.println("the old data is kept in " + folder));
+    }
+
+    private void finish(DataReplacement replacement) {
+        // This lets the storage record the final place of its log.
+        new DataLocation(target.text(), StorageSelection.withoutWrappers(target.config()))
+                .openForWriting(context)
+                .close();
+        noteOwner(replacement.giveToOwners());
         if (origin.isBeside(target)) {
-            out.println("a server with plugin.storage=" + origin.storage()
-                    + " will not start on the converted source data");
+            out.println("start the server with plugin.storage=" + target.storage()
+                    + (StorageOwnership.isStandard(target.storage()) ? ", or without that key" : ""));
         }
         if (origin.storage().equals(DataLocation.APACHE_STORAGE)
                 && !target.storage().equals(origin.storage())) {
-            origin.paths()
-                    .forEach(folder -> out.println("WARNING: " + folder
-                            + " will no longer be updated, so backup jobs that copy it will save outdated data."
-                            + " Switch them to zkTool.sh backup, and replace ZooKeeper's cleanup job with autopurge.purgeInterval=1."
-                            + " Once the server runs, make forgotten jobs fail: mv \""
-                            + folder + "\" \"" + folder + ".converted\""));
+            out.println(
+                    "WARNING: " + origin.config().dataDir().resolve(StoredData.APACHE_FOLDER)
+                            + " will no longer be updated, so backup jobs that copy it will not save the current data."
+                            + " Switch them to zkTool.sh backup, and replace ZooKeeper's cleanup job with autopurge.purgeInterval=1");
         }
         UnencodedData.warnings(target.config(), List.of(origin.config(), target.config()))
                 .forEach(warning -> out.println("WARNING: " + warning));
         out.flush();
     }
 
-    /**
-     * Fails if the target has newer data, even after an earlier conversion: the source may have been written since. If
-     * each is newer in some respect, the operator's choice of the source applies.
-     */
-    private void refuseNewerTarget(StoredExtent own) {
-        StoredExtent other;
-        try (DataLocation.Opened opened = target.read(context)) {
-            other = StoredExtent.of(opened.storage());
-        } catch (StorageException damaged) {
-            if (own.givenAway()) {
-                throw damaged;
-            }
-            return;
-        }
-        if (own.isOlderThan(other) && !other.isOlderThan(own)) {
-            throw new ToolException(target.text() + " (" + other + ") has newer data than " + origin.text() + " (" + own
-                    + "); nothing was changed. To lose the newer data, first move " + target.paths()
-                    + " to another directory");
-        }
-    }
-
-    private void tryStep(Runnable step, Throwable failure) {
-        try {
-            step.run();
-        } catch (RuntimeException left) {
-            out.println("the rollback is incomplete: " + left.getMessage());
-            failure.addSuppressed(left);
+    /** The data directory of Apache ZooKeeper does not show that its log is elsewhere. */
+    private void requireLog() {
+        if (origin.storage().equals(DataLocation.APACHE_STORAGE) && origin.mayOmitLogDirectory()) {
+            throw new ToolException(origin.text()
+                    + " has no transaction log, so the copy could lack the latest writes; nothing was changed."
+                    + " Specify files:PATH/zoo.cfg, or files:" + origin.config().dataDir()
+                    + ",DATALOGDIR. If there is no log, repeat the data directory as DATALOGDIR");
         }
     }
 
@@ -187,7 +192,7 @@ final class Conversion {
      * Writes the copy. Only this method references the source tree, so the tree can be garbage-collected before the
      * copy is read.
      */
-    private Written write(Storage source) {
+    private Sum copy(Storage source, Storage copy) {
         for (Damage damage : new IntegrityCheck(source, IntegritySettings.of(origin.config())).values()) {
             if (damage.cost() == Damage.Cost.STATE) {
                 throw new CorruptStorageException(damage.text() + ". Nothing was converted");
@@ -201,22 +206,13 @@ final class Conversion {
                 Zxid.epoch(logged) == 0 ? logged : new StoredValues(source.values(), source.location()).commitFloor());
         out.println("read " + Zxid.text(Math.max(state.zxid(), logged)) + " from " + source.location());
         if (logged == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
-            out.println("WARNING: the source has no transaction log. If its server has another dataLogDir, the copy"
-                    + " lacks the latest writes; convert again from files:PATH/zoo.cfg");
+            out.println("note: the source has no transaction log in "
+                    + origin.config().dataLogDir());
         }
         out.flush();
-        List<Path> keptIn = List.of();
-        if (setAside && target.holdsData(context)) {
-            DirectoryRenames old = DirectoryRenames.of(
-                    target, Surroundings.ofMachine("tool").clock().wallMillis());
-            undo.push(old::restore);
-            keptIn = old.folders();
-        }
-        DataLocation.Opened copy = target.openEmpty(context);
-        undo.push(copy::undo);
-        write(state, source, copy.storage());
+        write(state, source, copy);
         state.warnings().forEach(warning -> out.println("note: " + warning));
-        return new Written(Sum.of(state), copy, keptIn);
+        return Sum.of(state);
     }
 
     private void write(StoredState state, Storage source, Storage copy) {
@@ -229,7 +225,7 @@ final class Conversion {
         }
         if (source.log().lastZxid() > state.zxid()) {
             copyLog(source.log(), state.zxid(), copy.log());
-            state.replayRest(source);
+            state.replayRest();
         }
         for (String name : VALUES) {
             byte[] value = StoredValues.ifIntact(source.values(), name);
@@ -256,12 +252,6 @@ final class Conversion {
             }
         }
         copy.sync();
-    }
-
-    private void compare(Sum sum, Storage copy) {
-        sum.verify(copy, copy.snapshots().zxids().get(0));
-        out.println("compared: " + sum + ", now in " + copy.location());
-        out.flush();
     }
 
     /**

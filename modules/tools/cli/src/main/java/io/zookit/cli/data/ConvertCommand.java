@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "Copy data from one storage to another, which must be empty.",
             "The copy has the latest state, the sessions, the epochs and the session secret, but no older history. It"
                     + " is read back and compared, and removed if a step fails. The source is preserved. If both are in"
-                    + " one data directory, Zookit no longer starts on the source."
+                    + " one data directory, the source is moved to data.until-TIME. Repeat an interrupted command."
         },
         footer = {
             "A recorded digest that differs from the computed one does not stop the conversion, because"
@@ -44,8 +44,9 @@ public final class ConvertCommand extends ToolCommand {
 
     @Option(
             names = "--set-aside",
-            description = "If TO already contains data, rename its directory first. Nothing is deleted. Within one data"
-                    + " directory, the command fails if TO has newer data.")
+            description =
+                    "If TO already contains data, move that to data.until-TIME. Nothing is deleted. Within one data"
+                            + " directory, the command fails if TO has newer data.")
     private boolean setAside;
 
     @Option(
@@ -65,22 +66,20 @@ public final class ConvertCommand extends ToolCommand {
         if (to == null && (format == null || setAside)) {
             throw invalid("Missing required parameter: 'TO'");
         }
-        DataLocation target = DataLocation.parse(to == null ? from : to, context);
+        DataLocation target = to == null ? DataLocation.parse(from, context) : DataLocation.parseTarget(to, context);
         if (format != null) {
             target = SnapshotConversion.withFormat(target, format);
         }
         DataLocation origin = DataLocation.parse(from, context);
-        // Only a conversion within one server's directories writes to the source.
-        boolean writesSource = to == null || origin.isBeside(target);
-        try (DataLocation.Opened source = writesSource ? origin.open(context) : origin.readComplete(context)) {
-            Console.printRepairs(source, out);
-            if (to == null && format != null) {
+        if (to == null && format != null) {
+            try (DataLocation.Opened source = origin.open(context)) {
+                Console.printRepairs(source, out);
                 return new SnapshotConversion(context, target, format, out).run(source.storage())
                         ? ExitCodes.NORMAL
                         : ExitCodes.FINDINGS;
             }
-            new Conversion(context, origin, target, setAside, out).run(source.storage());
         }
+        new Conversion(context, origin, target, setAside, out).run();
         return ExitCodes.NORMAL;
     }
 }

@@ -3,7 +3,6 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.HexConverter;
-import io.zookit.cli.common.StoredState;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.Acl;
 import io.zookit.model.Escapes;
@@ -11,6 +10,7 @@ import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
+import io.zookit.persistence.Recovery;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
@@ -83,7 +83,7 @@ public final class DumpCommand extends DataCommand {
         TxnText text = new TxnText(withData);
         try (LogReader reader = storage.log().read(from - 1)) {
             while (reader.next() && reader.zxid() <= to) {
-                LoggedTxn logged = StoredState.decode(storage, reader.zxid(), reader.record());
+                LoggedTxn logged = Recovery.decode(storage, reader.zxid(), reader.record());
                 if (concerns(logged.header(), logged.txn())) {
                     out.println(Escapes.controls(text.line(logged)));
                 }

@@ -36,6 +36,8 @@ public final class ForceQuorumCommand extends RebuildCommand {
         if (!Files.isRegularFile(file)) {
             throw invalid(file + " is not a file. Specify the member's zoo.cfg");
         }
+        // The configuration has not been rewritten after an interruption, so the command continues.
+        resume(DataLocation.parse(file.toString(), context()));
         DataLocation data = DataLocation.parse(file.toString(), context());
         ReadableData stored = ReadableData.read(data, context(), out());
         Survivor survivor = Survivor.read(data.config(), stored);

@@ -12,6 +12,7 @@ import io.zookit.model.Zxid;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.LostLog;
 import io.zookit.storage.StoredExtent;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -78,9 +79,7 @@ record ReadableData(
 
     /** Opens the storage for writing, although it may lack what was durable, and stores values. */
     static void putValues(DataLocation place, ToolContext context, Map<String, String> values) {
-        try (DataLocation.Opened files =
-                new DataLocation.Opened(place.load(context), CreatedFiles.since(place.directories()))) {
-            files.storage().open();
+        try (DataLocation.Opened files = place.openForWriting(context)) {
             values.forEach((name, value) -> files.storage().values().put(name, value.getBytes(StandardCharsets.UTF_8)));
         }
     }
@@ -98,17 +97,17 @@ record ReadableData(
 
     private static <T> T with(DataLocation place, ToolContext context, BiFunction<Storage, InspectedData, T> reader) {
         place.requireDirectories();
-        try (DataLocation.Opened files =
-                        new DataLocation.Opened(place.load(context), CreatedFiles.since(place.directories()));
+        place.requireNoZooKeeper();
+        CreatedFiles created = CreatedFiles.since(place.directories());
+        try (DataLocation.Opened files = new DataLocation.Opened(
+                        new LostLog(place.config()).asDamage(place.loadForReading(context)), created);
                 InspectedData inspected = new InspectedData(files.storage(), IntegritySettings.of(place.config()))) {
             Storage readable = inspected
                     .readable()
                     .orElseThrow(() -> new CorruptStorageException(
                             inspected.lostState().get(0).description()));
-            if (inspected.lostState().isEmpty()
-                    && readable.log().lastZxid() == 0
-                    && readable.snapshots().zxids().isEmpty()) {
-                files.undo();
+            if (inspected.isEmpty()) {
+                place.discard(files);
                 throw place.noData();
             }
             return reader.apply(readable, inspected);

@@ -1,7 +1,6 @@
 package io.zookit.cli.data;
 
 import io.zookit.backup.RestoreOptions;
-import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.Progress;
@@ -12,11 +11,9 @@ import io.zookit.model.RestorePaths;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,6 +57,11 @@ abstract class RebuildCommand extends ToolCommand {
 
     final boolean isDryRun() {
         return dryRun;
+    }
+
+    /** Completes an earlier run that was interrupted after its confirmation, and returns whether there was one. */
+    final boolean resume(DataLocation place) {
+        return !dryRun && DataReplacement.resume(place, out());
     }
 
     /** Returns the epoch of the new data. */
@@ -125,43 +127,12 @@ abstract class RebuildCommand extends ToolCommand {
             throw new ToolException(place.text() + " cannot be set aside: the storage " + place.storage()
                     + " has no directory of its own there");
         }
-        DataLocation temporary = place.inSubdirectory("unfinished.rebuild");
-        try {
-            data.whileUnchanged(place, context(), () -> {
-                delete(temporary);
-                create(temporary);
-                try (DataLocation.Opened fresh = temporary.openEmpty(context())) {
-                    write(fresh.storage(), data, zxid, values, margins);
-                }
-            });
-            DirectoryRenames.replace(place, temporary, nowMillis)
-                    .forEach(folder -> out().println("The old data is kept in " + folder + "."));
-        } finally {
-            delete(temporary);
-        }
-    }
-
-    /** A plugin may rely on its directories, because the server creates them. */
-    private static void create(DataLocation temporary) {
-        CreatedFiles created = CreatedFiles.since(temporary.directories());
-        for (Path directory : temporary.directories()) {
-            try {
-                Directories.create(directory);
-            } catch (IOException failure) {
-                throw new ToolException("cannot create " + directory + ": " + failure);
-            }
-        }
-        created.giveToOwners();
-    }
-
-    private void delete(DataLocation temporary) {
-        for (Path directory : temporary.directories()) {
-            try {
-                Directories.delete(directory);
-            } catch (IOException failure) {
-                out().println("Warning: cannot delete " + directory + ": " + failure + ". Delete it manually.");
-            }
-        }
+        DataReplacement replacement = new DataReplacement(place);
+        data.whileUnchanged(
+                place,
+                context(),
+                () -> replacement.prepare(context(), nowMillis, fresh -> write(fresh, data, zxid, values, margins)));
+        replacement.complete().forEach(folder -> out().println("The old data is kept in " + folder + "."));
     }
 
     private void write(

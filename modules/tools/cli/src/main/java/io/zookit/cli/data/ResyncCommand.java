@@ -19,6 +19,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.storage.LostLog;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -47,6 +48,7 @@ public final class ResyncCommand extends EnsembleCommand {
     public Integer call() throws InterruptedException {
         DataLocation data = DataLocation.parse(file, context());
         data.requireDirectories();
+        data.requireNoZooKeeper();
         if (!data.hasFolder()) {
             throw data.noData();
         }
@@ -59,7 +61,8 @@ public final class ResyncCommand extends EnsembleCommand {
         EnsembleAccess ensemble = ensemble(data.config());
         DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(context()));
         CreatedFiles created = CreatedFiles.since(data.directories());
-        try (DataRepair repair = new DataRepair(data.load(context()), site, options)) {
+        try (DataRepair repair =
+                new DataRepair(new LostLog(data.config()).asDamage(data.loadForReading(context())), site, options)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
             // Digests are compared only at a write, so those from before the last election prove nothing.

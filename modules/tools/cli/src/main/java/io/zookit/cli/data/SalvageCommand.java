@@ -1,11 +1,13 @@
 package io.zookit.cli.data;
 
+import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.config.Mode;
 import io.zookit.model.Zxid;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.storage.LostLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,9 @@ public final class SalvageCommand extends RebuildCommand {
             throw invalid(file + " is not a file. Specify the server's zoo.cfg");
         }
         DataLocation place = DataLocation.parse(file.toString(), context());
+        if (resume(place)) {
+            return ExitCodes.NORMAL;
+        }
         boolean isMember = place.config().mode() == Mode.QUORUM;
         if (isMember && !restored) {
             throw EnsembleAccess.refusal(
@@ -98,11 +103,14 @@ public final class SalvageCommand extends RebuildCommand {
     }
 
     /** A log that was copied during a write may have a hole. Only then are the files replaced. */
-    private void acceptCopy(DataLocation place, ReadableData data) {
+    private void acceptCopy(DataLocation place, ReadableData data) throws IOException {
         long zxid = data.state().zxid();
         Map<String, String> values = data.values().accepting(zxid, IntegritySettings.of(place.config()));
         if (data.isConsistent()) {
             data.requireUnchanged(place, context());
+            CreatedFiles created = CreatedFiles.since(place.directories());
+            new LostLog(place.config()).createDirectory();
+            created.giveToOwners();
             ReadableData.putValues(place, context(), values);
         } else {
             replace(place, data, zxid, values, null, System.currentTimeMillis());

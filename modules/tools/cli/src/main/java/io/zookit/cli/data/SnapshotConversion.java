@@ -68,8 +68,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
             for (long zxid : storage.snapshots().zxids()) {
                 Path original = file(place, zxid);
                 try {
-                    Conversion.Sum sum =
-                            write(storage.snapshots(), zxid, copy.storage().snapshots());
+                    Conversion.Sum sum = write(storage, zxid, copy.storage().snapshots());
                     sum.verify(copy.storage(), zxid);
                     replace(original, file(temporary, zxid));
                     out.println("converted " + original + " to " + format + ": " + sum);
@@ -92,7 +91,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
     }
 
     /** Writes the copy. Only this method references the tree, so the tree can be collected before the copy is read. */
-    private Conversion.Sum write(SnapshotStore source, long zxid, SnapshotStore target) {
+    private Conversion.Sum write(Storage source, long zxid, SnapshotStore target) {
         StoredState state = StoredState.ofSnapshot(source, zxid);
         try (SnapshotWriter writer = target.write(zxid)) {
             state.writeTo(writer, new Progress(out, "znodes written"), state.snapshotHasDigest());

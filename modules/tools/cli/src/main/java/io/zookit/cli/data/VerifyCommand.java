@@ -11,6 +11,7 @@ import io.zookit.integrity.Damage;
 import io.zookit.integrity.Damage.Cost;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.model.Zxid;
+import io.zookit.persistence.Recovery;
 import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
@@ -107,7 +108,7 @@ public final class VerifyCommand extends ToolCommand {
                     "snapshot of " + Zxid.text(zxid),
                     () -> !storage.snapshots().zxids().contains(zxid),
                     () -> {
-                        StoredState state = StoredState.ofSnapshot(storage.snapshots(), zxid);
+                        StoredState state = StoredState.ofSnapshot(storage, zxid);
                         return state.tree().nodeCount() + " znodes, "
                                 + state.sessions().size() + " sessions";
                     });
@@ -159,7 +160,7 @@ public final class VerifyCommand extends ToolCommand {
                     throw new CorruptStorageException("the transactions between " + Zxid.text(previous) + " and "
                             + Zxid.text(zxid) + " are missing");
                 }
-                StoredState.decode(storage, zxid, reader.record());
+                Recovery.decode(storage, zxid, reader.record());
                 previous = zxid;
                 count++;
             }

@@ -2,10 +2,10 @@ package io.zookit.cli.files;
 
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.FileOwner;
-import io.zookit.cli.common.StoredState;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.Zxid;
+import io.zookit.persistence.Recovery;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.LoggedTxn;
@@ -269,7 +269,7 @@ public final class LogFileCommand extends ToolCommand {
         int count = 0;
         try (LogReader reader = storage.log().read(-1)) {
             while (reader.next()) {
-                out.println(text.line(StoredState.decode(storage, reader.zxid(), reader.record())));
+                out.println(text.line(Recovery.decode(storage, reader.zxid(), reader.record())));
                 count++;
             }
         }

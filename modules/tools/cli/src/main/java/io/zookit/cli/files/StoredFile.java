@@ -79,7 +79,7 @@ record StoredFile(Path path, String storage, String folder) {
             if (zxids.isEmpty()) {
                 throw new ToolException(path + " is no snapshot", ExitCodes.FINDINGS);
             }
-            return StoredState.ofSnapshot(storage.snapshots(), zxids.get(0));
+            return StoredState.ofSnapshot(storage, zxids.get(0));
         });
     }
 

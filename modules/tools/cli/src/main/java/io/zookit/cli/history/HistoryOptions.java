@@ -23,6 +23,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredData;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -70,10 +71,7 @@ final class HistoryOptions {
                     return run(history(server.get()), err, query);
                 }
                 return StorageCopy.read(
-                        place,
-                        context,
-                        StorageCopy.Scope.HISTORY,
-                        copy -> run(StorageAdapters.archive(copy), null, err, query));
+                        place, context, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
             }
             if (!place.hasFolder()
                     && (StorageOwnership.isStandard(place.storage())
@@ -153,7 +151,7 @@ final class HistoryOptions {
         Path named = text.contains(",") || !Files.isDirectory(Path.of(text))
                 ? null
                 : Path.of(text).toAbsolutePath();
-        boolean isStorageFolder = named != null && (named.endsWith("version-2") || named.endsWith("mapdb-1"));
+        boolean isStorageFolder = named != null && StoredData.isStandardFolder(named);
         return DataLocation.parse(named != null && isStorageFolder ? String.valueOf(named.getParent()) : text, context);
     }
 

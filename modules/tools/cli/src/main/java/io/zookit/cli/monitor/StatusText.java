@@ -10,7 +10,10 @@ import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +60,27 @@ final class StatusText {
         status.members().stream()
                 .filter(member -> member.state() == MemberState.SERVING && member.detail() != null)
                 .forEach(member -> lines.add("  Note on " + member.name() + ": " + member.detail() + "."));
+        differingStorages(status.members()).ifPresent(lines::add);
         return lines;
+    }
+
+    /** A rollback or a backup job that works for one member then fails for another. */
+    private static Optional<String> differingStorages(List<Member> members) {
+        Map<String, List<String>> byStorage = new TreeMap<>();
+        for (Member member : members) {
+            String storage = member.report().text(Field.STORAGE);
+            if (storage != null) {
+                byStorage
+                        .computeIfAbsent(cell(storage), name -> new ArrayList<>())
+                        .add(member.name());
+            }
+        }
+        List<String> groups = new ArrayList<>();
+        byStorage.forEach((storage, names) -> groups.add(storage + " on " + String.join(", ", names)));
+        return groups.size() < 2
+                ? Optional.empty()
+                : Optional.of("  Note: the storages differ: " + String.join("; ", groups)
+                        + ". Apache ZooKeeper can read only files.");
     }
 
     private static List<String> row(Member member, List<Member> all) {

@@ -236,12 +236,18 @@ final class ConversionTest {
 
     /** Apache ZooKeeper's dataDir does not show that the log is elsewhere. */
     @Test
-    void warnsOfASourceWithoutALog() {
+    void aSourceWithoutALogNeedsItsLogDirectory() {
         String snapshotOnly = "files:" + directory.resolve("snapshot");
         String text = run(ExitCodes.NORMAL, "convert", "files:" + directory.resolve("source"), snapshotOnly);
         assertFalse(text.contains("no transaction log"), text);
-        text = run(ExitCodes.NORMAL, "convert", snapshotOnly, "mapdb:" + directory.resolve("new"));
+        text = run(ExitCodes.NO_DATA_ACCESS, "convert", snapshotOnly, "mapdb:" + directory.resolve("new"));
         assertTrue(text.contains("no transaction log"), text);
+        assertTrue(Files.notExists(directory.resolve("new")));
+        run(
+                ExitCodes.NORMAL,
+                "convert",
+                snapshotOnly + "," + directory.resolve("snapshot"),
+                "mapdb:" + directory.resolve("new"));
     }
 
     /** Two trees of half the memory each would not fit. */

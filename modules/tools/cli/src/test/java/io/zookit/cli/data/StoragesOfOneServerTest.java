@@ -6,22 +6,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.TestTools;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolContext;
-import io.zookit.cli.config.ServerCheck;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.StorageComparison;
+import io.zookit.storage.StoredExtent;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,12 +75,32 @@ final class StoragesOfOneServerTest {
         }
     }
 
-    /** What a start with this storage says: empty when it is the newest. */
+    /** Returns the findings of the comparison for two formats: empty if this storage is the newest. */
     private List<String> refusals(String storage) {
         DataLocation place = DataLocation.parse(place(storage), tools);
-        try (DataLocation.Opened opened = place.open(tools)) {
-            return ServerCheck.newerData(place, opened.storage(), tools);
+        try (DataLocation.Opened opened = place.read(tools)) {
+            return new StorageComparison(place.config(), other -> new DataLocation("", other).load(tools), id -> false)
+                    .newerThan(opened.storage());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /** Leaves both formats and no record, as release 1.1.0 does. */
+    private void convertLikeAnEarlierRelease() {
+        serve("files", 1, 5, MINUTE);
+        serve("mapdb", 1, 5, MINUTE);
+        try (DataLocation.Opened source =
+                DataLocation.parse(place("files"), tools).open(tools)) {
+            source.storage().values().put(StoredExtent.GIVEN_TO, "mapdb".getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private void assertOnlyStorage(String storage) throws IOException {
+        DataLocation place = DataLocation.parse(directory.toString(), tools);
+        assertEquals(storage, place.storage());
+        assertEquals(Set.of(storage), place.ownership().withData());
+        assertEquals(Optional.of(storage), place.ownership().exclusiveOwner());
     }
 
     private void assertOnlyServedBy(String newest, String older) {
@@ -98,9 +122,8 @@ final class StoragesOfOneServerTest {
     }
 
     @Test
-    void aConversionGivesTheDataAwayAtOnce() {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+    void theSourceOfAnEarlierConversionIsOutdated() {
+        convertLikeAnEarlierRelease();
         assertOnlyServedBy("mapdb", "files");
         serve("mapdb", 6, 9, 2 * MINUTE);
         assertOnlyServedBy("mapdb", "files");
@@ -108,20 +131,22 @@ final class StoragesOfOneServerTest {
 
     @Test
     void convertsInBothDirectionsTwice() throws IOException {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         serve("mapdb", 6, 9, 2 * MINUTE);
         assertTrue(run(3, "convert", place("mapdb"), place("files")).contains("--set-aside"));
         for (long last = 9; last < 17; last += 8) {
             run(0, "convert", "--set-aside", place("mapdb"), place("files"));
             serve("files", last + 1, last + 4, last * MINUTE);
-            assertOnlyServedBy("files", "mapdb");
+            assertOnlyStorage("files");
             run(0, "convert", "--set-aside", place("files"), place("mapdb"));
             serve("mapdb", last + 5, last + 8, last * MINUTE);
-            assertOnlyServedBy("mapdb", "files");
+            assertOnlyStorage("mapdb");
         }
         List<String> folders = folders();
-        assertEquals(4, folders.size(), "two are served in turn, and two were set aside: " + folders);
+        assertEquals(
+                2,
+                folders.stream().filter(name -> name.startsWith("data.until-")).count(),
+                folders::toString);
         assertTrue(folders.containsAll(List.of("mapdb-1", "version-2")), folders::toString);
     }
 
@@ -164,8 +189,7 @@ final class StoragesOfOneServerTest {
 
     @Test
     void aRepeatedConversionKeepsTheCurrentData() throws IOException {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         List<String> before = folders();
         assertTrue(
                 run(3, "convert", "--set-aside", place("files"), place("mapdb")).contains("nothing was changed"));
@@ -177,14 +201,13 @@ final class StoragesOfOneServerTest {
                 run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("9 sessions"));
         serve("files", 10, 12, 3 * MINUTE);
         run(3, "convert", "--set-aside", place("mapdb"), place("files"));
-        assertOnlyServedBy("files", "mapdb");
+        assertOnlyStorage("files");
     }
 
     /** ZooKeeper was started on the converted source, so the target is newer but may lack writes. */
     @Test
     void newerDataOfUnknownOriginIsNeitherReplacedNorAccepted() throws IOException {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         serve("mapdb", 6, 7, 2 * MINUTE);
         serve("files", 6, 9, 3 * MINUTE);
         List<String> before = folders();
@@ -209,8 +232,7 @@ final class StoragesOfOneServerTest {
 
     @Test
     void laterAcceptedEpochInTheOtherStorageBlocksStartup() {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         try (DataLocation.Opened opened =
                 DataLocation.parse(place("files"), tools).open(tools)) {
             opened.storage().values().put("acceptedEpoch", "7".getBytes(StandardCharsets.US_ASCII));
@@ -221,8 +243,7 @@ final class StoragesOfOneServerTest {
     /** Reason: it is needed no more. */
     @Test
     void damagedOlderDataDoesNotStopTheNewer() throws IOException {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         serve("mapdb", 6, 9, 2 * MINUTE);
         Path log = directory.resolve("version-2/log.1");
         byte[] bytes = Files.readAllBytes(log);
@@ -233,8 +254,7 @@ final class StoragesOfOneServerTest {
 
     @Test
     void failedConversionRestoresTheOldData() throws IOException {
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         List<String> before = folders();
         Path snapshots = directory.resolve("version-2");
         byte[] bytes = Files.readAllBytes(snapshots.resolve("log.1"));
@@ -262,8 +282,7 @@ final class StoragesOfOneServerTest {
         Path log = Files.createDirectory(directory.resolve("log"));
         file = "zoo.cfg";
         Files.write(directory.resolve(file), List.of("dataDir=" + data, "dataLogDir=" + log, "clientPort=0"));
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        convertLikeAnEarlierRelease();
         serve("mapdb", 6, 9, 2 * MINUTE);
 
         String refusal = run(3, "convert", "--set-aside", "mapdb:" + data, "files:" + data);

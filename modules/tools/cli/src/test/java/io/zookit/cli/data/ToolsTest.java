@@ -217,14 +217,14 @@ final class ToolsTest {
         assertFalse(aside.text().contains("chown"), aside.text());
         Run beside = run("convert", source, place("mapdb", "source"));
         assertEquals(0, beside.exitCode(), beside.text());
-        assertEquals(0, run("members", source).exitCode());
+        assertEquals(0, run("members", place("mapdb", "source")).exitCode());
         for (String data : List.of("source", "there", "logs")) {
             for (Path file : below(directory.resolve(data))) {
                 assertEquals(Optional.of(server), FileOwner.of(file), file::toString);
             }
         }
         // Of a directory that it makes itself, the tool does not know whose it is to be.
-        Run made = run("convert", source, place("mapdb", "made"));
+        Run made = run("convert", place("mapdb", "source"), place("mapdb", "made"));
         assertTrue(made.text().contains("chown -R 12345:12346 \"" + directory.resolve("made") + "\""), made.text());
     }
 
@@ -349,15 +349,13 @@ final class ToolsTest {
     }
 
     @Test
-    void salvageWritesTheNewDataWithoutWrappers() throws IOException {
+    void salvageOpensNoWrapper() throws IOException {
         RecordingWrapper wrapper = new RecordingWrapper(new ArrayList<>());
 
         Run salvage = salvageWith(wrapper, "plugin.storage=files\nplugin.storageWrappers=recording");
 
         assertEquals(0, salvage.exitCode(), salvage.text());
-        assertEquals(
-                List.of(directory.resolve("source")),
-                wrapper.directories().stream().distinct().toList());
+        assertEquals(List.of(), wrapper.directories());
     }
 
     @Test

@@ -1,0 +1,107 @@
+package io.zookit.server;
+
+import io.zookit.config.Config;
+import io.zookit.kernel.PluginSource;
+import io.zookit.server.repair.DataReset;
+import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.InstalledStorages;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.LostLog;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageResolver;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The entry point of {@code zkFolders.sh}, which lists the commands. It is not in the tools, because a distribution may omit those. */
+final class FoldersMain {
+    private final Config config;
+    private final Predicate<String> plugins;
+
+    private FoldersMain(Config config, PluginSource source) {
+        this.config = config;
+        this.plugins = InstalledStorages.of(config, source);
+    }
+
+    /** The arguments are the plugin directory, the command, and either a configuration file or the two data directories. */
+    public static void main(String[] args) {
+        Config config = args.length == 3
+                ? Config.read(List.of(args[2]), Config.processProperties())
+                : Config.of(Map.of("dataDir", args[2], "dataLogDir", args[3]));
+        try {
+            new FoldersMain(config, PluginSource.directories(Path.of(args[0]))).run(args[1]);
+        } catch (IOException | StorageException failure) {
+            System.err.println(failure instanceof StorageException ? failure.getMessage() : failure.toString());
+            System.exit(Main.EXIT_FAILED);
+        }
+    }
+
+    private void run(String command) throws IOException {
+        if (config.text("dataDir").isEmpty()
+                || !config.dataDir().equals(Path.of(config.text("dataDir").orElseThrow()))) {
+            throw new StorageException("Unable to determine dataDir", null);
+        }
+        switch (command) {
+            case "prepare" -> DataReset.run(config, false, plugins);
+            case "delete" -> DataReset.run(config, true, plugins);
+            case "has-data" -> System.out.println(hasData());
+            case "log-directory" -> System.out.println(hasLogInDataDir() ? "dataDir" : "dataLogDir");
+            case "restore-log" -> {
+                if (config.dataDirAutocreate() && !DataSwap.isPending(config)) {
+                    new LostLog(withStorage()).createDirectory();
+                }
+            }
+            default -> throw new IllegalArgumentException("unknown command " + command);
+        }
+    }
+
+    /** The script does not get the server's system properties, which may name the storage. */
+    private Config withStorage() throws IOException {
+        return StorageResolver.resolve(StorageOwnership.read(config)
+                .owner()
+                .map(owner -> config.withDefaultPlugin("storage", owner))
+                .orElse(config));
+    }
+
+    private boolean hasData() throws IOException {
+        return !StorageOwnership.read(config).withData().isEmpty()
+                || !StoredData.in(config.dataDir(), plugins).isEmpty()
+                || !StoredData.in(config.dataLogDir(), plugins).isEmpty();
+    }
+
+    private boolean hasLog(Path directory) throws IOException {
+        for (StoredData data : StoredData.in(directory, plugins)) {
+            if (data.hasLog()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the data was written without a separate {@code dataLogDir}. */
+    private boolean hasLogInDataDir() throws IOException {
+        if (DataSwap.isPending(config)) {
+            return Files.notExists(config.dataLogDir().resolve(DataSwap.STAGING));
+        }
+        if (hasLog(config.dataLogDir())) {
+            return false;
+        }
+        Config selected = withStorage();
+        String storage = StorageSelection.name(selected);
+        List<Path> paths = StorageOwnership.read(config).paths(storage);
+        boolean isStandard = StorageOwnership.isStandard(storage);
+        if (isStandard && hasLog(config.dataDir())) {
+            return true;
+        }
+        // After a repair or a salvage, the log has no files yet.
+        return !paths.isEmpty()
+                && paths.stream().noneMatch(path -> config.dataLogDir().equals(path.getParent()))
+                && !new LostLog(selected).wasSeparate()
+                && (!isStandard || new StoredData(paths.get(0), 0).hasValues());
+    }
+}

@@ -1,0 +1,111 @@
+package io.zookit.server;
+
+import io.zookit.config.Config;
+import io.zookit.integrity.DataRepair;
+import io.zookit.integrity.InspectedData;
+import io.zookit.integrity.IntegrityOptions;
+import io.zookit.kernel.ClosingStack;
+import io.zookit.kernel.Plugins;
+import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.spi.consensus.EnsembleConsensus;
+import io.zookit.spi.storage.ForwardingStorage;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.transport.TransportException;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
+import io.zookit.storage.guard.GuardedStorage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The result of the second phase of the startup: the storage, which is locked and inspected, but not changed yet. */
+record LockedData(DirectorySite site, DataRepair repair) {
+    private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
+
+    /** Opens the storage. If the data of an ensemble member is damaged, an empty storage takes its place. */
+    static LockedData open(ValidatedServer server, ClosingStack running) {
+        Config config = server.config();
+        Plugins plugins = server.plugins();
+        IntegrityOptions options = IntegritySettings.of(
+                config, plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair());
+        DirectorySite site = new DirectorySite(
+                config,
+                server.surroundings().clock(),
+                () -> toInspect(server, options, plugins.newStorage(config, server.surroundings())));
+        DataRepair repair = new DataRepair(toInspect(server, options, plugins.storage()), site, options);
+        running.push(repair::close);
+        repair.open();
+        // A tool may have held the lock until now.
+        DataSwap.requireNonePending(config);
+        if (!StorageSelection.isExplicit(config)
+                && StorageSelection.name(config).equals(StoredData.FILES)) {
+            server.identity().clients().or(server.identity()::secureClients).ifPresent(LockedData::requireFree);
+        }
+        LOG.info("Using the data in {}", repair.storage().location());
+        return new LockedData(site, repair);
+    }
+
+    /** Apache ZooKeeper does not lock its files, so its port is the only sign that it still uses them. */
+    private static void requireFree(InetSocketAddress clients) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(clients);
+        } catch (IOException failure) {
+            throw new TransportException(
+                    "Cannot listen for clients on " + clients + ": " + failure.getMessage()
+                            + ". If Apache ZooKeeper still runs with this configuration, stop it first.",
+                    failure);
+        }
+    }
+
+    /** Opening a wrapper would truncate a damaged last write, so such files are inspected without the wrappers. */
+    private static Storage toInspect(ValidatedServer server, IntegrityOptions options, Storage configured) {
+        Config config = server.config();
+        if (config.text(StorageSelection.WRAPPERS_KEY).isEmpty() || !hasData(config)) {
+            return GuardedStorage.of(configured);
+        }
+        Supplier<Storage> unwrapped = () -> Plugins.loadStorage(
+                StorageSelection.withoutWrappers(config), server.plugins().loaded(), server.surroundings());
+        try (Storage files = unwrapped.get();
+                InspectedData data = new InspectedData(files, options)) {
+            boolean truncates =
+                    data.storage().filter(view -> !view.repairs().isEmpty()).isPresent();
+            if (data.isView() && truncates && !data.lostState().isEmpty()) {
+                return GuardedStorage.of(new InspectionOnly(unwrapped.get()));
+            }
+        } catch (StorageException failure) {
+            LOG.debug("Cannot inspect the storage without its wrappers; opening them reports any error", failure);
+        }
+        return GuardedStorage.of(configured);
+    }
+
+    private static boolean hasData(Config config) {
+        try {
+            return StorageOwnership.read(config).withData().contains(StorageSelection.name(config))
+                    && new SetAsideDirectories(config).interruptedRepair().isEmpty();
+        } catch (IOException unreadable) {
+            throw new StorageException(config.dataDir() + " cannot be read: " + unreadable, unreadable);
+        }
+    }
+
+    /** A storage without its wrappers, on which the server must not run. */
+    private record InspectionOnly(Storage wrapped) implements ForwardingStorage {
+        @Override
+        public Optional<Storage> lockedView() {
+            return wrapped.lockedView();
+        }
+
+        @Override
+        public void open() {
+            throw new StorageException(location() + " has changed during its inspection. Start the server again", null);
+        }
+    }
+}

@@ -1,0 +1,403 @@
+package io.zookit.server;
+
+import io.zookit.config.Config;
+import io.zookit.integrity.DataRepair;
+import io.zookit.kernel.ClosingStack;
+import io.zookit.kernel.NamedThreads;
+import io.zookit.kernel.PluginSource;
+import io.zookit.kernel.Plugins;
+import io.zookit.kernel.ServerMemory;
+import io.zookit.kernel.Surroundings;
+import io.zookit.model.ReloadReport;
+import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.node.Node;
+import io.zookit.operator.ConfigReloader;
+import io.zookit.operator.HistoryJobs;
+import io.zookit.operator.OperatorParts;
+import io.zookit.pipeline.setup.ClientAddresses;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.thread.RunningTask;
+import io.zookit.pipeline.thread.ThreadWorkers;
+import io.zookit.session.SessionIds;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.Role;
+import io.zookit.spi.transport.Transport;
+import io.zookit.spi.transport.TransportException;
+import io.zookit.storage.SnapshotRequestFile;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageResolver;
+import io.zookit.wire.ProductVersion;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The components of a server, from their startup until they are closed. A restart replaces this object. Thread-safe. */
+final class RunningServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
+
+    /** The duration of recovery after which the server starts responding to liveness probes on the client port. */
+    private static final long RECOVERY_PORT_MILLIS = 1_000;
+
+    private final String name;
+    private final AuditLog audit;
+    private final BiConsumer<String, Throwable> onFailure;
+    private final BiConsumer<Supplier<Config>, PluginSource> onRestart;
+    private final ClosingStack running = new ClosingStack();
+    private final ServerWatch watched = new ServerWatch();
+    private final StallMonitor stalls = new StallMonitor(LOG::warn);
+    private final LocalToolJobs tools = new LocalToolJobs();
+    private final ThreadWorkers workers;
+
+    /** The addresses before a restart, which are reported until the state is recovered. */
+    private InetSocketAddress earlierAddress = InetSocketAddress.createUnresolved("none", 0);
+
+    private Optional<InetSocketAddress> earlierSecureAddress = Optional.empty();
+    private volatile @Nullable Plugins loaded;
+    private volatile @Nullable Recovered recovered;
+
+    /**
+     * The result of the third phase of the startup.
+     *
+     * @param config returns the configuration in effect, which a reload changes
+     */
+    private record Recovered(
+            Node node,
+            InProcessTransport transport,
+            HistoryJobs history,
+            ConfigReloader reloader,
+            Supplier<Config> config) {}
+
+    /** Both callbacks must close this object on another thread. */
+    RunningServer(
+            String name,
+            AuditLog audit,
+            BiConsumer<String, Throwable> onFailure,
+            BiConsumer<Supplier<Config>, PluginSource> onRestart) {
+        this.name = name;
+        this.audit = audit;
+        this.onFailure = onFailure;
+        this.onRestart = onRestart;
+        this.workers = new ThreadWorkers(role -> new NamedThreads(name, role));
+    }
+
+    /** Runs the four phases of the startup. {@link StartupCheck} shares the first two. After a failure, the caller closes this object. */
+    void start(Config written, PluginSource source) {
+        LOG.info(
+                "Zookit {} (ZooKeeper protocol {}) on Java {}. {}",
+                ProductVersion.get(),
+                ServerVersion.PROTOCOL,
+                Runtime.version(),
+                ServerVersion.revision());
+        Config config = StorageResolver.resolve(written);
+        Surroundings surroundings = Surroundings.ofMachine(name);
+        Plugins plugins = Plugins.load(config, source, surroundings);
+        loaded = plugins;
+        plugins.watch("start", () -> {
+            ValidatedServer server = validate(config, plugins, surroundings);
+            LockedData data = inspect(server);
+            Recovered state = recover(server, data);
+            serve(server, data, state);
+        });
+    }
+
+    /** Also starts the plugins that need no data, so that probes get a response during the later phases. */
+    private ValidatedServer validate(Config config, Plugins plugins, Surroundings surroundings) {
+        Transport sockets = plugins.transport();
+        running.push(sockets::close);
+        ValidatedServer server = ValidatedServer.of(config, plugins, surroundings);
+        if (!server.additions().omitted().isEmpty()) {
+            LOG.info(
+                    "Running without the optional modules {}, which are not on the module path or class path",
+                    server.additions().omitted());
+        }
+        BackgroundTask.run(server.threads("sockets"), () -> open(sockets));
+        watched.shows(stalls.track(plugins.pages()));
+        plugins.startMetrics(watched, running);
+        plugins.startAuthentication(running);
+        return server;
+    }
+
+    private LockedData inspect(ValidatedServer server) {
+        Config config = server.config();
+        List<String> warnings = DirectoryInspection.run(config, server.plugins().loaded(), unopened -> {
+            throw unopened;
+        });
+        DataDirectories.create(config);
+        if (config.flag("shadow.enabled")) {
+            ShadowSpaceGuard space = new ShadowSpaceGuard(config, full -> onFailure.accept("The shadow", full));
+            BackgroundJob.register(running, "shadow-space", space).start(new ThreadWorkers(server::threads));
+        }
+        LockedData data = LockedData.open(server, running);
+        if (data.repair().state().isTrusted()) {
+            warnings.forEach(warning -> LOG.warn("{}", warning));
+        }
+        tools.listen(config, server.threads("tools"), running);
+        return data;
+    }
+
+    /** Responds to liveness probes on the client port in the meantime. */
+    private Recovered recover(ValidatedServer server, LockedData data) {
+        Optional<RecoveryPort> port = server.identity()
+                .clients()
+                .filter(address -> address.getPort() != 0)
+                .map(address -> new RecoveryPort(
+                        RECOVERY_PORT_MILLIS,
+                        address,
+                        PipelineSettings.words(server.config()),
+                        watched.recovery()::text,
+                        server.threads("recovery-port")));
+        port.ifPresent(RecoveryPort::start);
+        Recovered state;
+        try {
+            state = buildNode(server, data.repair());
+        } finally {
+            port.ifPresent(RecoveryPort::close);
+        }
+        if (!data.repair().state().awaitsRepair()) {
+            DataDirectories.claim(server.config(), data.repair().storage());
+            data.site().deleteJournal();
+        }
+        data.site().watchDirectories();
+        recovered = state;
+        LOG.info("recovered {}", state.node().recoveryText());
+        return state;
+    }
+
+    private void serve(ValidatedServer server, LockedData data, Recovered state) {
+        Config config = server.config();
+        Node node = state.node();
+        // The shutdown has the reverse order. The jobs end after the pipeline, for which they may be waiting.
+        running.push(stalls::stop);
+        BackgroundJob snapshotRequests = BackgroundJob.register(
+                running,
+                "snapshot-request",
+                new SnapshotRequestWatcher(
+                        new SnapshotRequestFile(config.dataDir()),
+                        node.operators().administration::takeSnapshotToReclaim));
+        BackgroundJob integrity = BackgroundJob.register(running, "integrity", integrityJob(server, data, state));
+        running.push(node::close);
+        running.push(state.transport()::close);
+        running.push(node::leaveEnsemble);
+        running.push(node::dismissRelays);
+        running.push(data.repair().storage()::closesSoon);
+
+        node.start(new ClientAddresses(
+                server.identity().clients(), server.identity().secureClients(), config.clientPortListenBacklog()));
+        startMonitors(server, node);
+        snapshotRequests.start(workers);
+        // The check pauses inside the storage plugin, which the stall monitor must not report.
+        integrity.start(new ThreadWorkers(server::threads));
+        watched.serves(new ServerWatch.Serving(
+                node, state.transport(), state.history(), new EnsembleStatusCommand(node, server.threads("status"))));
+        tools.enable(state.history(), node.operators().purge, data.repair().storage());
+        // Only now, so that ZooKeeper can still use a new directory on which this server has failed to start.
+        DataDirectories.updateRollbackMarker(config);
+        announce(server);
+    }
+
+    private IntegrityJob integrityJob(ValidatedServer server, LockedData data, Recovered state) {
+        return new IntegrityJob(
+                server.config(),
+                data.repair(),
+                data.site(),
+                state.node(),
+                server.surroundings().clock(),
+                replaced -> onFailure.accept("The check of the data directories", replaced),
+                () -> onRestart.accept(state.config(), server.plugins().loaded()));
+    }
+
+    private void startMonitors(ValidatedServer server, Node node) {
+        Config config = server.config();
+        stalls.start(
+                () -> {
+                    List<RunningTask> tasks = new ArrayList<>(node.runningTasks());
+                    tasks.addAll(workers.runningTasks());
+                    return tasks;
+                },
+                server.plugins()::holding,
+                server.plugins()::progress,
+                server.threads("standstill-watch"));
+        if (config.flag("shadow.enabled")) {
+            LOG.info("This server is a shadow: it never votes, and it refuses all writes");
+            ShadowRecorder recorder = new ShadowRecorder(
+                    config.dataDir(), node, server.surroundings().clock());
+            BackgroundJob.register(running, "shadow-record", recorder).start(workers);
+        }
+        if (config.flag("jvm.pause.monitor")) {
+            JvmPauseMonitor pauses = new JvmPauseMonitor(config, ServerClock.system(), node::recordPause);
+            running.push(pauses.start(server.threads("pause-monitor"))::stop);
+        }
+    }
+
+    private void announce(ValidatedServer server) {
+        audit.serverStarted();
+        running.push(audit::serverStops);
+        LOG.info(ExposureSummary.text(server.config(), clientAddress()));
+        Stream.concat(Stream.of(clientAddress()), secureClientAddress().stream())
+                .distinct()
+                .forEach(RunningServer::logBinding);
+        LOG.info("ready: {}, clients {}", server.plugins().consensus().mode(), addressesText());
+    }
+
+    /** Builds the pipeline, which recovers the stored state. */
+    private Recovered buildNode(ValidatedServer server, DataRepair repair) {
+        Config config = server.config();
+        Plugins plugins = server.plugins();
+        AtomicReference<Config> inEffect = new AtomicReference<>(config);
+        InProcessTransport transport = new InProcessTransport(plugins.transport());
+        HistoryJobs history = server.additions()
+                .history()
+                .map(provider -> provider.create(
+                        watched,
+                        () -> StorageAdapters.archive(repair.storage()),
+                        config.dataDir(),
+                        ServerMemory.budget(config).historyQueryBytes(),
+                        server.surroundings().clock()))
+                .orElse(HistoryJobs.OMITTED);
+        SessionSecret secret = new SessionSecret(config, repair.storage().values());
+        ServerMachine machine = machine(inEffect::get, server.identity(), plugins);
+        Node node = new Node(
+                parts(server, repair, transport, secret),
+                new OperatorParts(ServerVersion.text(), PipelineSettings.words(config), this::reload, history),
+                server.additions(),
+                PipelineSettings.ofNode(
+                        config, machine, plugins.consensus(), SharedKeys.of(config, plugins, secret.passwords())));
+        try {
+            secret.save(repair.storage().values());
+        } catch (RuntimeException failure) {
+            node.close();
+            throw failure;
+        }
+        return new Recovered(
+                node, transport, history, new ServerReloader(inEffect, plugins, node, machine), inEffect::get);
+    }
+
+    private PipelineParts parts(ValidatedServer server, DataRepair repair, Transport transport, SessionSecret secret) {
+        Config config = server.config();
+        Plugins plugins = server.plugins();
+        Surroundings surroundings = server.surroundings();
+        return new PipelineParts(
+                transport,
+                plugins.consensus(),
+                repair.storage(),
+                repair,
+                plugins.sessionExpiry(),
+                // A shadow listens on loopback, where an address proves nothing.
+                plugins.authSchemes().stream()
+                        .filter(scheme -> !(config.flag("shadow.enabled")
+                                && scheme.scheme().equals("ip")))
+                        .toList(),
+                plugins.grants(),
+                plugins.authorizers(),
+                plugins.protocolExtensions(),
+                surroundings.clock(),
+                new SplittableRandom(surroundings.randomSeed()),
+                server::threads,
+                workers,
+                new SessionIds(
+                        server.identity().serverId(), surroundings.clock().wallMillis()),
+                secret.passwords(),
+                watched.recovery(),
+                onFailure::accept,
+                audit);
+    }
+
+    private ServerMachine machine(Supplier<Config> config, ServerIdentity identity, Plugins plugins) {
+        HostName host = HostName.ofMachine(new NamedThreads(name, "host-name"));
+        return new ServerMachine(
+                config,
+                identity,
+                host,
+                Config.processProperties(),
+                this::clientAddress,
+                this::secureClientAddress,
+                stalls.track(plugins::numbers),
+                stalls.track(plugins::publishedMetrics),
+                stalls.track(plugins::readinessFailures));
+    }
+
+    /**
+     * Submits an empty task so that the transport creates its threads early. Creating those threads takes as long as
+     * recovering a small tree.
+     */
+    private static void open(Transport transport) {
+        try {
+            transport.execute(() -> {});
+        } catch (TransportException refused) {
+            LOG.debug("Cannot initialize the transport; the error is reported when the transport starts", refused);
+        }
+    }
+
+    /** Logs the message of Apache ZooKeeper that container tests wait for. */
+    private static void logBinding(InetSocketAddress address) {
+        boolean wildcard = !address.isUnresolved() && address.getAddress().isAnyLocalAddress();
+        LOG.info("binding to port {}", wildcard ? "0.0.0.0/0.0.0.0:" + address.getPort() : address);
+    }
+
+    private String addressesText() {
+        String secure =
+                secureClientAddress().map(address -> "over TLS on " + address).orElse("");
+        boolean secureAlone =
+                secureClientAddress().filter(clientAddress()::equals).isPresent();
+        return secureAlone ? secure : "on " + clientAddress() + (secure.isEmpty() ? "" : ", " + secure);
+    }
+
+    /** Returns the unstarted server that replaces this one. */
+    RunningServer successor() {
+        RunningServer next = new RunningServer(name, audit, onFailure, onRestart);
+        next.earlierAddress = clientAddress();
+        next.earlierSecureAddress = secureClientAddress();
+        return next;
+    }
+
+    InetSocketAddress clientAddress() {
+        Recovered state = recovered;
+        return state == null ? earlierAddress : state.node().clientAddress();
+    }
+
+    Optional<InetSocketAddress> secureClientAddress() {
+        Recovered state = recovered;
+        return state == null ? earlierSecureAddress : state.node().secureClientAddress();
+    }
+
+    Role role() {
+        Recovered state = recovered;
+        return state == null ? Role.LOOKING : state.node().role();
+    }
+
+    ReloadReport reload(boolean dryRun, long sessionId) {
+        Recovered state = recovered;
+        return state == null
+                ? ReloadReport.failed("The server is starting.")
+                : state.reloader().reload(dryRun, sessionId);
+    }
+
+    /** See {@link Plugins#blamedFor}. */
+    Optional<String> blamedFor(Throwable failure) {
+        return Optional.ofNullable(loaded).flatMap(plugins -> plugins.blamedFor(failure));
+    }
+
+    /** See {@link ServerWatch#ends}. */
+    void ends(String reason, boolean alive) {
+        watched.ends(reason, alive);
+    }
+
+    @Override
+    public void close() {
+        Plugins plugins = loaded;
+        if (plugins == null) {
+            running.close();
+        } else {
+            plugins.watch("stop", running::close);
+        }
+    }
+}

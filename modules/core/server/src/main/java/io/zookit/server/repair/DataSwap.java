@@ -1,0 +1,225 @@
+package io.zookit.server.repair;
+
+import io.zookit.config.Config;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
+import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces the data of all storages in a server's directories with the data in their subdirectory {@value #STAGING}, and sets the old
+ * data aside. The file {@value #JOURNAL} commits the swap. While it exists, no server or tool uses the data, and {@link #complete}
+ * can be repeated. Its lines are the format, the name for the old data, the number of data directories, the time of the last write
+ * to the old data, and {@code INDEX/NAME} for each old entry of a data directory.
+ *
+ * <p>Apache ZooKeeper and earlier releases ignore the journal. So new data is in place before another storage's is removed,
+ * a log before its snapshots, and snapshots are removed before their log.
+ */
+public final class DataSwap {
+    public static final String STAGING = "unfinished.rebuild";
+
+    static final String JOURNAL = "swap-journal";
+    private static final String FORMAT = "zookit-swap-1";
+    private static final Pattern CONTENT = Pattern.compile(
+            FORMAT + "\n(data\\.until-[0-9-]+)\n([12])\n([0-9]{1,18})\n((?:[01]/(?!\\.\\.?\n)[^/\\\\\n]+\n)*)");
+
+    private final Config config;
+    private final List<Path> roots;
+
+    /** @param config selects the storage of the new data */
+    public DataSwap(Config config) {
+        this.config = config;
+        this.roots = Directories.of(config);
+    }
+
+    private record Journal(String name, long writtenMillis, List<Path> old) {}
+
+    /** Returns whether a swap has been committed, but not completed. */
+    public static boolean isPending(Config config) {
+        return Files.exists(config.dataDir().resolve(JOURNAL));
+    }
+
+    /** Throws a {@link StorageException} if a swap {@linkplain #isPending is pending}. */
+    public static void requireNonePending(Config config) {
+        if (isPending(config)) {
+            throw new StorageException(
+                    "zkTool.sh convert, salvage or force-quorum was interrupted while it replaced the data in "
+                            + config.dataDir() + ". No data is lost. Repeat that command to complete it",
+                    null);
+        }
+    }
+
+    /** Durably decides to replace the data. Call this while the old data is locked, and the new data is complete and closed. */
+    public void commit(long nowMillis) throws IOException {
+        SetAsideDirectories aside = new SetAsideDirectories(config);
+        Set<Path> paths = aside.paths();
+        List<Path> old = new ArrayList<>();
+        StringBuilder entries = new StringBuilder();
+        for (Path root : roots) {
+            for (Path path : Directories.list(root)) {
+                boolean isReplaced = Files.exists(staged(path)) && !path.endsWith(StorageOwnership.FILE);
+                // An unused directory stays, because it may have the rollback marker.
+                if (isReplaced ? FolderMoves.isUnused(path) && Files.isWritable(path) : !paths.contains(path)) {
+                    continue;
+                }
+                Optional<String> obstacle = paths.contains(path)
+                        ? FolderMoves.obstacle(path)
+                        : Optional.of("it is in the way, and the storage has not declared it");
+                if (obstacle.isPresent()) {
+                    throw new IOException(path + " cannot be set aside: " + obstacle.get());
+                }
+                old.add(path);
+                entries.append(roots.indexOf(root) + "/" + path.getFileName() + "\n");
+            }
+            Directories.force(root.resolve(STAGING));
+        }
+        Directories.replaceFile(
+                config.dataDir(),
+                JOURNAL,
+                FORMAT + "\n" + aside.newName(nowMillis) + "\n" + roots.size() + "\n" + writtenMillis(old) + "\n"
+                        + entries);
+    }
+
+    /** Completes the committed swap, and returns the new places of the old data. */
+    public List<Path> complete() throws IOException {
+        Journal journal = read();
+        // A killed process may not have synced its last step.
+        for (Path root : roots) {
+            Directories.force(root);
+        }
+        requireUnchanged(journal);
+        for (Path path : remaining(journal)) {
+            if (Files.exists(staged(path))) {
+                setAside(path, journal.name());
+            }
+        }
+        for (int index = roots.size() - 1; index >= 0; index--) {
+            for (Path entry : Directories.list(roots.get(index).resolve(STAGING))) {
+                if (!entry.endsWith(StorageOwnership.FILE)) {
+                    FolderMoves.install(entry, roots.get(index).resolve(entry.getFileName()));
+                }
+            }
+        }
+        Path record = config.dataDir().resolve(StorageOwnership.FILE);
+        if (Files.exists(staged(record))) {
+            Files.move(staged(record), record, StandardCopyOption.ATOMIC_MOVE);
+            Directories.force(config.dataDir());
+        }
+        for (Path path : remaining(journal)) {
+            setAside(path, journal.name());
+        }
+        RollbackMarker.update(config);
+        Files.delete(config.dataDir().resolve(JOURNAL));
+        Directories.force(config.dataDir());
+        discard();
+        return journal.old().stream()
+                .flatMap(path -> FolderMoves.keptIn(path, journal.name()).stream())
+                .toList();
+    }
+
+    /** Deletes the new data, unless the swap is committed. */
+    public void discard() throws IOException {
+        for (Path root : isPending(config) ? List.<Path>of() : roots) {
+            Directories.delete(root.resolve(STAGING));
+        }
+    }
+
+    /** Sets a directory of the old data aside that the swap has not covered. Returns its new place. */
+    public Path setAsideOutside(Path path, long nowMillis) throws IOException {
+        return FolderMoves.setAside(path, new SetAsideDirectories(config).newName(nowMillis));
+    }
+
+    private static Path staged(Path path) {
+        return path.resolveSibling(STAGING).resolve(path.getFileName());
+    }
+
+    /** An entry may have disappeared when its storage was closed. */
+    private static List<Path> remaining(Journal journal) {
+        return journal.old().stream()
+                .filter(path -> Files.exists(path)
+                        && FolderMoves.keptIn(path, journal.name()).isEmpty())
+                .toList();
+    }
+
+    private void setAside(Path path, String name) throws IOException {
+        boolean needsMarker = RollbackMarker.in(config.dataDir()).startsWith(path);
+        if (needsMarker && FolderMoves.staysInPlace(path)) {
+            RollbackMarker.write(config.dataDir());
+        }
+        FolderMoves.setAside(path, name);
+        if (needsMarker) {
+            RollbackMarker.write(config.dataDir());
+        }
+    }
+
+    private void requireUnchanged(Journal journal) throws IOException {
+        for (Path root : roots) {
+            if (!Files.isDirectory(root.resolve(STAGING))) {
+                throw cannotContinue(root.resolve(STAGING) + " is missing, perhaps with its volume", journal);
+            }
+        }
+        for (Path path : journal.old()) {
+            // Otherwise the new entry would later be taken for the old one.
+            if (Files.notExists(path)
+                    && Files.exists(staged(path))
+                    && FolderMoves.keptIn(path, journal.name()).isEmpty()) {
+                throw cannotContinue(path + " is missing", journal);
+            }
+        }
+        if (writtenMillis(remaining(journal)) > journal.writtenMillis()) {
+            throw cannotContinue("a server has written to " + remaining(journal) + " since the interruption", journal);
+        }
+    }
+
+    private StorageException cannotContinue(String reason, Journal journal) {
+        return new StorageException(
+                "cannot complete the interrupted command: " + reason
+                        + ". To return to the old data, move the new data out of the data directories, move the content of any "
+                        + journal.name() + " back, and delete "
+                        + config.dataDir().resolve(JOURNAL),
+                null);
+    }
+
+    private static long writtenMillis(List<Path> paths) throws IOException {
+        long latest = 0;
+        for (Path path : paths) {
+            for (Path file : StoredData.isStandardFolder(path) ? new StoredData(path, 0).files() : List.<Path>of()) {
+                latest = Math.max(latest, Files.getLastModifiedTime(file).toMillis());
+            }
+        }
+        return latest;
+    }
+
+    private Journal read() throws IOException {
+        Path file = config.dataDir().resolve(JOURNAL);
+        Matcher content = CONTENT.matcher(Files.readString(file));
+        if (!content.matches()) {
+            throw new StorageException(
+                    file
+                            + " is malformed. Move the old data back from data.until-TIME, in place of any new data, and delete that file",
+                    null);
+        }
+        if (Integer.parseInt(content.group(2)) != roots.size()) {
+            throw new StorageException(
+                    "the interrupted command had another dataLogDir. Repeat it with the same arguments", null);
+        }
+        return new Journal(
+                content.group(1),
+                Long.parseLong(content.group(3)),
+                content.group(4)
+                        .lines()
+                        .map(line -> roots.get(line.charAt(0) - '0').resolve(line.substring(2)))
+                        .toList());
+    }
+}

@@ -1,0 +1,200 @@
+package io.zookit.server.repair;
+
+import io.zookit.storage.Directories;
+import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StoredData;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Moves a storage's top-level file or directory, durably. Repeating a move completes it. A directory that cannot be renamed, such as a
+ * mount point, stays in place and has its content moved.
+ */
+final class FolderMoves {
+    private static final String UNFINISHED = ".tmp";
+    private static final Set<String> NO_DATA = Set.of(
+            "lost+found",
+            "lock",
+            "lock.claim",
+            StorageAdapters.LOCK_FILE,
+            StorageAdapters.LOCK_FILE + ".claim",
+            RollbackMarker.NAME);
+
+    private FolderMoves() {}
+
+    /** Returns the entries of a directory that belong to its storage: the snapshots, the log, and then the rest. */
+    static List<Path> content(Path folder) throws IOException {
+        return Directories.list(folder).stream()
+                .filter(entry -> !NO_DATA.contains(name(entry))
+                        && !name(entry).equals(".snapshot")
+                        && !name(entry).contains(SetAsideDirectories.MARK))
+                .sorted(Comparator.comparingInt(FolderMoves::rank).thenComparingLong(StoredData::zxidOf))
+                .toList();
+    }
+
+    /** Returns whether a path is a directory that has no content, apart from other such directories. */
+    static boolean isUnused(Path path) throws IOException {
+        for (Path entry : content(path)) {
+            if (!isUnused(entry)) {
+                return false;
+            }
+        }
+        return Files.isDirectory(path);
+    }
+
+    private static int rank(Path file) {
+        return StoredData.zxidOf(file) < 0 ? 2 : name(file).startsWith("log.") ? 1 : 0;
+    }
+
+    private static String name(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+
+    /** Only the standard storages and the directory of a codec are known to tolerate a subdirectory. */
+    private static boolean canKeepOldData(Path path) {
+        return Files.isDirectory(path)
+                && (StoredData.isStandardFolder(path) || name(path).contains("+"));
+    }
+
+    /** Returns why a path cannot be set aside, as a phrase without paths. */
+    static Optional<String> obstacle(Path path) throws IOException {
+        if ((Files.isDirectory(path) && !Files.isWritable(path))
+                || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
+            return Optional.of("the storage directory or its parent is not writable");
+        }
+        return canKeepOldData(path) || !staysInPlace(path)
+                ? Optional.empty()
+                : Optional.of("the storage directory is a symbolic link or a mount point");
+    }
+
+    /** A symbolic link stays too, because the new data would otherwise be on another volume. */
+    static boolean staysInPlace(Path path) throws IOException {
+        return Files.isSymbolicLink(path) || !Files.isWritable(path.resolveSibling("")) || isMountPoint(path);
+    }
+
+    /**
+     * A bind mount may have the device number of its parent. But a rename across mounts is refused even before the file is
+     * looked up, so renaming a file that does not exist shows the boundary.
+     */
+    private static boolean isMountPoint(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        String absent = "absent-" + UUID.randomUUID();
+        try {
+            Files.move(directory.resolve(absent), directory.resolveSibling(absent), StandardCopyOption.ATOMIC_MOVE);
+            return false;
+        } catch (AtomicMoveNotSupportedException otherMount) {
+            return true;
+        } catch (NoSuchFileException | AccessDeniedException sameMount) {
+            return false;
+        }
+    }
+
+    /** Returns where a path has been set aside under a name, if that move is complete. */
+    static Optional<Path> keptIn(Path path, String name) {
+        return Stream.of(path.resolveSibling(name).resolve(name(path)), path.resolve(name))
+                .filter(kept -> Files.exists(kept, LinkOption.NOFOLLOW_LINKS))
+                .findFirst();
+    }
+
+    /** Returns whether any content has been set aside under a name inside a directory. */
+    static boolean hasMovedContent(Path folder, String name) throws IOException {
+        return !Directories.list(folder.resolve(name)).isEmpty()
+                || !Directories.list(folder.resolve(name + UNFINISHED)).isEmpty();
+    }
+
+    /** Moves a path into a new directory beside it, or else its content into one inside it. Returns the new place. */
+    static Path setAside(Path path, String name) throws IOException {
+        if (staysInPlace(path)) {
+            return setContentAside(path, name);
+        }
+        Path subdirectory = path.resolveSibling(name);
+        Directories.create(subdirectory);
+        try {
+            return rename(path, subdirectory.resolve(name(path)));
+        } catch (IOException failure) {
+            // An empty subdirectory would count as a repair.
+            var unused = subdirectory.toFile().delete();
+            // An overlay file system cannot rename the directories of its lower layer.
+            if (failure instanceof AtomicMoveNotSupportedException && canKeepOldData(path)) {
+                return setContentAside(path, name);
+            }
+            throw failure;
+        }
+    }
+
+    /** The snapshots go first, because a snapshot without its log would look like complete, older data. */
+    private static Path setContentAside(Path folder, String name) throws IOException {
+        Path unfinished = folder.resolve(name + UNFINISHED);
+        Directories.create(unfinished);
+        for (Path entry : content(folder)) {
+            rename(entry, unfinished.resolve(name(entry)));
+        }
+        return rename(unfinished, folder.resolve(name));
+    }
+
+    /** Moves new data to its place, which may be an existing directory on another volume. The snapshots go last. */
+    static void install(Path from, Path to) throws IOException {
+        if (Files.notExists(to, LinkOption.NOFOLLOW_LINKS)) {
+            try {
+                rename(from, to);
+                return;
+            } catch (AtomicMoveNotSupportedException otherVolume) {
+                copy(from, to);
+            }
+        }
+        if (Files.isDirectory(from)) {
+            List<Path> entries = new ArrayList<>(content(from));
+            Collections.reverse(entries);
+            for (Path entry : entries) {
+                install(entry, to.resolve(name(entry)));
+            }
+        } else if (Files.mismatch(from, to) >= 0) {
+            throw new FileAlreadyExistsException(to.toString());
+        }
+        Directories.delete(from);
+    }
+
+    /** Copies a file, or a directory without its content. */
+    private static void copy(Path from, Path to) throws IOException {
+        Path unfinished = to.resolveSibling("unfinished." + name(to));
+        Files.copy(
+                from,
+                unfinished,
+                StandardCopyOption.REPLACE_EXISTING,
+                StandardCopyOption.COPY_ATTRIBUTES,
+                LinkOption.NOFOLLOW_LINKS);
+        if (Files.isRegularFile(unfinished)) {
+            try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+        }
+        rename(unfinished, to);
+    }
+
+    private static Path rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        Directories.force(to.toAbsolutePath().resolveSibling(""));
+        Directories.force(from.toAbsolutePath().resolveSibling(""));
+        return to;
+    }
+}

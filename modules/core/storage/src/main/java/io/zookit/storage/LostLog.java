@@ -1,0 +1,146 @@
+package io.zookit.storage;
+
+import io.zookit.config.Config;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.ForwardingStorage;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds a log that has been in a separate {@code dataLogDir}, and is not there. A server cannot tell that from an unmounted volume
+ * or a wrong setting, and does not start. The images and the commands that accept a loss treat it as damage.
+ */
+public final class LostLog {
+    /** The file in which a standard storage records the directory of its log. */
+    public static final String MARKER = "dataLogDir";
+
+    private final Config config;
+
+    /** @param config selects the storage */
+    public LostLog(Config config) {
+        this.config = config;
+    }
+
+    /** Returns the storage's directory in the data directory, or in the subdirectory of its codecs. */
+    private Path dataFolder() throws IOException {
+        Path parent = parent(config.dataDir());
+        return StorageOwnership.isStandard(format()) && Files.isDirectory(parent)
+                ? StoredData.folder(parent, format())
+                : parent.resolve(format());
+    }
+
+    private Path logFolder() throws IOException {
+        return parent(config.dataLogDir())
+                .resolve(dataFolder().getFileName() + (StorageOwnership.isStandard(format()) ? "" : "-log"));
+    }
+
+    private String format() {
+        return StorageSelection.format(config).get(0);
+    }
+
+    private Path parent(Path directory) {
+        return new StorageStack(config).directory(format(), directory);
+    }
+
+    private Optional<String> recordedDirectory() throws IOException {
+        Path marker = dataFolder().resolve(MARKER);
+        return Files.isRegularFile(marker)
+                ? Optional.of(new String(Files.readAllBytes(marker), StandardCharsets.UTF_8).strip())
+                : Optional.empty();
+    }
+
+    /** Returns whether the data directory shows that its log has been in another directory. */
+    public boolean wasSeparate() throws IOException {
+        return recordedDirectory().isPresent()
+                || (Files.exists(dataFolder().resolve(StorageAdapters.LOCK_FILE))
+                        && Files.notExists(
+                                dataFolder().resolveSibling(logFolder().getFileName())));
+    }
+
+    /** A log in the recorded directory or beside the snapshots shows that only the setting is wrong. */
+    private boolean isLost() throws IOException {
+        Optional<String> recorded = recordedDirectory();
+        if (recorded.isEmpty()) {
+            return wasSeparate()
+                    && Files.notExists(logFolder())
+                    && Directories.of(config).size() > 1;
+        }
+        return !new StoredData(logFolder(), 0).hasLog()
+                && !new StoredData(dataFolder(), 0).hasLog()
+                && !hasLog(recorded.get());
+    }
+
+    private boolean hasLog(String directory) throws IOException {
+        try {
+            return new StoredData(Path.of(directory).resolve(dataFolder().getFileName()), 0).hasLog();
+        } catch (InvalidPathException damaged) {
+            return false;
+        }
+    }
+
+    /**
+     * Creates the empty directory of a lost log, after which the storage reports the loss as damage.
+     *
+     * @return the new directories, innermost first
+     */
+    public List<Path> createDirectory() throws IOException {
+        List<Path> created = new ArrayList<>();
+        if (isLost()) {
+            Stream.of(logFolder(), parent(config.dataLogDir()))
+                    .filter(Files::notExists)
+                    .forEach(created::add);
+            Directories.create(logFolder());
+        }
+        return created;
+    }
+
+    /** Returns an unopened storage whose {@link Storage#lockedView} reports a lost log as damage. */
+    public Storage asDamage(Storage files) {
+        try {
+            return isLost() ? new Damaged(files, createDirectory(), recordedDirectory()) : files;
+        } catch (IOException failure) {
+            throw new StorageException(
+                    "cannot prepare the log directory in " + config.dataLogDir() + ": " + failure, failure);
+        }
+    }
+
+    private record Damaged(Storage wrapped, List<Path> created, Optional<String> recorded)
+            implements ForwardingStorage {
+        @Override
+        public Optional<Storage> lockedView() {
+            Optional<Storage> view = wrapped.lockedView();
+            if (recorded.isPresent()) {
+                view.ifPresent(Storage::close);
+                throw new CorruptStorageException(
+                        location() + " contains no log file, but has recorded a log in " + recorded.get());
+            }
+            return view;
+        }
+
+        /** A directory that stayed would keep the next startup from noticing an unmounted volume. */
+        @Override
+        public void close() {
+            wrapped.close();
+            try {
+                for (Path directory : created) {
+                    if (Directories.list(directory).stream()
+                            .allMatch(file ->
+                                    Files.isRegularFile(file) && file.toFile().length() == 0)) {
+                        Directories.delete(directory);
+                    }
+                }
+            } catch (IOException failure) {
+                throw new StorageException("cannot remove " + created + ": " + failure, failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.zookit.storage;
+
+import io.zookit.config.Config;
+import io.zookit.spi.PluginKind;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides which storage a server's directories have if {@code plugin.storage} is not set. It opens and creates nothing. */
+public final class StorageResolver {
+    private static final List<String> STANDARD = List.of(StoredData.MAPDB, StoredData.FILES);
+
+    private StorageResolver() {}
+
+    /**
+     * Returns a configuration that selects the storage of the existing data. Storages other than {@code mapdb} and
+     * {@code files} need the key, because they have settings. The result may conflict with other data, which the startup checks.
+     *
+     * @throws StorageException if the directories or their record cannot be read
+     */
+    public static Config resolve(Config config) {
+        if (config.entry(StorageSelection.KEY).isPresent()) {
+            return config;
+        }
+        try {
+            String storage = standardStorage(config, StorageOwnership.read(config));
+            return storage.equals(StorageSelection.name(config))
+                    ? config
+                    : config.withDefaultPlugin(PluginKind.STORAGE.word(), storage);
+        } catch (IOException unreadable) {
+            throw new StorageException(
+                    config.dataDir().toAbsolutePath() + " cannot be searched for data: " + unreadable, unreadable);
+        }
+    }
+
+    /** Returns the standard storages that have data which no conversion has outdated. */
+    public static List<String> candidates(StorageOwnership ownership) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String storage : ownership.withData()) {
+            if (STANDARD.contains(storage) && !ownership.isConverted(storage)) {
+                found.add(storage);
+            }
+        }
+        return found;
+    }
+
+    private static String standardStorage(Config config, StorageOwnership ownership) throws IOException {
+        List<String> candidates = candidates(ownership);
+        if (candidates.size() == 1) {
+            return candidates.get(0);
+        }
+        Optional<String> owner = ownership.exclusiveOwner().filter(STANDARD::contains);
+        if (owner.isPresent() || !ownership.withData().isEmpty()) {
+            return owner.orElse(StoredData.MAPDB);
+        }
+        for (String storage : STANDARD) {
+            for (Path folder : ownership.paths(storage)) {
+                // A directory that cannot be listed may have data, and opening it reports the error.
+                if (!Files.isReadable(folder)
+                        || new StoredData(folder, 0).hasValues()
+                        || Files.exists(folder.resolve("acceptedEpoch"))) {
+                    return storage;
+                }
+            }
+        }
+        boolean hasNoOtherPlace = !Files.isWritable(config.dataLogDir())
+                && Files.isWritable(config.dataLogDir().resolve(StoredData.APACHE_FOLDER))
+                && ownership.paths(StoredData.MAPDB).isEmpty();
+        return hasNoOtherPlace ? StoredData.FILES : StoredData.MAPDB;
+    }
+}

@@ -1,0 +1,278 @@
+package io.zookit.damage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.ToolRun;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.transport.TransportException;
+import io.zookit.storage.Directories;
+import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredExtent;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Which storage a server uses, and what it does beside the data of another. After each step, the check agrees with the startup. */
+@Tag("slow")
+class DirectoriesTest {
+    private static final String KEY = "plugin.storage";
+
+    @TempDir
+    Path directory;
+
+    private final Znodes znodes = new Znodes();
+
+    private Server written(Layout layout) throws IOException {
+        Server server = new Server(directory, layout);
+        write(server);
+        return server;
+    }
+
+    private void write(Server server) {
+        server.tool("check-config").expect(0, "would start");
+        try (server) {
+            znodes.assertComplete(server.start());
+            znodes.write(server, 3);
+        }
+    }
+
+    private static void assertRefused(Server server, String reason) throws IOException {
+        DirectoryImage before = server.image();
+        server.tool("check-config").expect(2, reason);
+        try (server) {
+            String message = assertThrows(RuntimeException.class, server::start).getMessage();
+            assertTrue(message.contains(reason), message);
+        }
+        before.assertUnchanged(server.dataDir);
+        assertEquals(before.files().keySet(), server.image().files().keySet());
+    }
+
+    private static int readByZooKeeper(Server server) throws IOException {
+        ZKDatabase database =
+                new ZKDatabase(new FileTxnSnapLog(server.config().dataLogDir().toFile(), server.dataDir.toFile()));
+        try {
+            database.loadDataBase();
+            return database.getNode("/").getChildren().size() - 1;
+        } finally {
+            database.close();
+        }
+    }
+
+    private static void rename(Server server, String from, String to) throws IOException {
+        for (Path root : Directories.of(server.config())) {
+            Files.move(root.resolve(from), root.resolve(to));
+        }
+    }
+
+    @Test
+    void theDataSelectsTheStorageAndTheRecordKeepsIt() throws IOException {
+        Server server = written(Layout.FILES);
+        Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
+        for (String other : List.of("mapdb", "encrypted+mapdb", FileEngine.ID)) {
+            assertRefused(server.set(KEY, other), "plugin.storage=files");
+        }
+        write(server.set(KEY, null));
+        assertEquals(znodes.count(), readByZooKeeper(server));
+
+        rename(server, "version-2", "backup-1");
+        server.start().stop();
+        assertTrue(Files.notExists(server.dataDir.resolve("mapdb-1")));
+    }
+
+    @Test
+    void theFilesOfARunningZooKeeperStayUnchanged() throws IOException {
+        Server server = written(Layout.FILES).set(KEY, null);
+        Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
+        DirectoryImage before = server.image();
+        try (ServerSocket zookeeper = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            assertThrows(TransportException.class, server.set("clientPort", zookeeper.getLocalPort())::start);
+        }
+        before.assertUnchanged(server.dataDir);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCKS", "ENCRYPTED", "ENGINE"})
+    void zooKeeperFailsUntilTheDataIsConverted(Layout layout) throws IOException {
+        Server server = written(layout);
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        server.set(KEY, "files").convertFrom(layout.storage).expect(0, "the old data is kept in");
+        assertEquals(znodes.count(), readByZooKeeper(server));
+        write(server.set(KEY, null));
+        server.set(KEY, layout.storage).convertFrom("files", "--set-aside").expect(0, "the old data is kept in");
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        write(server);
+    }
+
+    @Test
+    void restoredFilesStopTheStartupWhateverTheirZxids() throws IOException {
+        Server server = written(Layout.FILES);
+        rename(server, "version-2", "backup-1");
+        try (server) {
+            new Znodes().write(server.set(KEY, "mapdb").start(), 10);
+        }
+        Directories.delete(server.dataDir.resolve("version-2"));
+        rename(server, "backup-1", "version-2");
+
+        for (String storage : Arrays.asList("files", "mapdb", null)) {
+            assertRefused(server.set(KEY, storage), "several storages have data");
+        }
+        server.convertFrom("files", "--set-aside").expect(3, "has newer data");
+        rename(server, "mapdb-1", "unwanted-1");
+        write(server);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCKS", "FILES"})
+    void theSourceOfAnEarlierConversionNeedsTheKey(Layout layout) throws IOException {
+        Server server = written(layout);
+        Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
+        try (Storage storage = server.storage()) {
+            storage.open();
+            storage.values()
+                    .put(
+                            StoredExtent.GIVEN_TO,
+                            (layout == Layout.FILES ? "mapdb" : "files").getBytes(StandardCharsets.UTF_8));
+        }
+        assertRefused(server.set(KEY, null), "has been converted");
+        write(server.set(KEY, layout.storage));
+        write(server.set(KEY, null));
+    }
+
+    @Test
+    void theRecordAndTheMarkerDoNotPassForData() throws IOException {
+        Server server = written(Layout.RECORDS);
+        Directories.delete(server.dataDir.resolve("mapdb-1"));
+        assertRefused(server.set("datadir.autocreate", false), "may not be mounted");
+    }
+
+    /** A directory in the place of the marker's temporary file makes the last step fail. */
+    @Test
+    void anInterruptedConversionStopsTheStartupUntilItIsRepeated() throws IOException {
+        Server server = written(Layout.RECORDS);
+        Path marker = RollbackMarker.in(server.dataDir);
+        Files.delete(marker);
+        Path obstacle = Files.createDirectories(Path.of(marker + ".tmp", "obstacle"));
+        server.set(KEY, FileEngine.ID).convertFrom("mapdb").expect(3, "repeat the command");
+        assertRefused(server, "was interrupted");
+        server.tool("salvage", "--dry-run").expect(3, "was interrupted");
+        Files.delete(obstacle);
+        server.convertFrom("mapdb").expect(0, "Completed");
+        write(server);
+    }
+
+    @Test
+    void aDirectoryThatCannotBeRenamedIsConvertedInBothDirections() throws IOException {
+        Server server = written(Layout.FILES);
+        Clutter.LINKS.addTo(server, server.image());
+        server.set(KEY, null).convertFrom("files").expect(0, "version-2/data.until-");
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        write(server);
+        server.set(KEY, "files").convertFrom("mapdb").expect(0, "compared");
+        assertEquals(znodes.count(), readByZooKeeper(server));
+        assertTrue(Files.isSymbolicLink(server.dataDir.resolve("version-2")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCKS", "FILES", "ENCRYPTED", "ENGINE"})
+    void snapshotsWithoutTheirLogCanBeAcceptedElsewhere(Layout layout) throws IOException {
+        Server server = new Server(directory, layout).set("dataLogDir", directory.resolve("lost"));
+        try (server) {
+            znodes.write(server.start(), 3);
+            server.takeSnapshot();
+            znodes.copy().write(server, 1);
+        }
+        Directories.delete(directory.resolve("lost"));
+        server.set("dataLogDir", Files.createDirectory(directory.resolve("new")));
+        assertThrows(StorageException.class, server::start);
+        server.tool("salvage", "--restored", "--dry-run").expect(0, "The copy has");
+        assertThrows(StorageException.class, server::start);
+        server.tool("salvage", "--restored", "--yes").expect(0, "Start the server");
+        write(server);
+    }
+
+    @Test
+    void aRepairKeepsTheStorageAndItsLinks() throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, Layout.FILES, 3)) {
+            ensemble.server(3).set(KEY, null);
+            ensemble.start(1, 2, 3);
+            Server member = ensemble.server(1);
+            String status = ToolRun.of("status", ensemble.addresses()).output();
+            assertTrue(status.contains("files on server 1, server 2; mapdb on server 3"), status);
+            znodes.write(member, 3);
+            member.stop();
+            Clutter.LINKS.addTo(member, member.image());
+            member.start().awaitServing().stop();
+            for (String log : member.image().numbered("log")) {
+                Files.delete(member.dataDir.resolve(log));
+            }
+            Files.delete(member.dataDir.resolve(StorageOwnership.FILE));
+            znodes.assertComplete(member.set(KEY, null).start());
+            member.stop();
+            assertTrue(Files.isSymbolicLink(member.dataDir.resolve("version-2")));
+            assertEquals(
+                    Optional.of("files"), StorageOwnership.read(member.config()).exclusiveOwner());
+
+            Directories.delete(member.config().dataLogDir().resolve("version-2").toRealPath());
+            Files.delete(member.config().dataLogDir().resolve("version-2"));
+            ensemble.server(2).awaitServing();
+            ensemble.server(3).awaitServing();
+            member.tool("resync", "--server", ensemble.addresses()).expect(0, "Start the server");
+            znodes.assertComplete(member.start());
+            assertTrue(Files.notExists(member.dataDir.resolve("mapdb-1")));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BLOCKS", "FILES"})
+    void aMemberWhoseOnlySnapshotIsDamagedLeadsAnEmptyOne(Layout layout) throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
+            ensemble.start(1, 2, 3);
+            ensemble.stop();
+            ensemble.start(1, 2);
+            Server member = ensemble.server(1);
+            znodes.write(member, 3);
+            member.takeSnapshot();
+            ensemble.stop();
+            Path snapshot = member.dataDir.resolve(member.image().newest("snapshot"));
+            Files.write(snapshot, Arrays.copyOf(Files.readAllBytes(snapshot), 100));
+
+            ensemble.start(1, 3);
+            znodes.assertComplete(ensemble.server(3));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
+    void aDamagedLastWriteStaysUnchangedBehindAWrapper(Layout layout) throws IOException {
+        Server server = written(layout).set("plugin.storageWrappers", "forwarding");
+        write(server);
+        Path log = server.dataDir.resolve(server.image().newest("log"));
+        byte[] bytes = Files.readAllBytes(log);
+        Arrays.fill(
+                bytes, new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf("value "), bytes.length, (byte) 0);
+        Files.write(log, bytes);
+        DirectoryImage before = server.image();
+
+        assertThrows(CorruptStorageException.class, server::start);
+        server.tool("salvage", "--dry-run").expect(0, "may be lost");
+        before.assertUnchanged(server.dataDir);
+    }
+}

@@ -1,0 +1,85 @@
+package io.zookit.cli.data;
+
+import io.zookit.cli.common.DataLocation;
+import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
+import io.zookit.config.Config;
+import io.zookit.kernel.StartException;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredExtent;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Decides whether a conversion may set the data in its target's directories aside. */
+record ConversionTarget(ToolContext context, DataLocation origin, DataLocation target, boolean setAside) {
+    /** Checks each storage that has data there, other than the open source. */
+    void requireReplaceable(Storage source) throws IOException {
+        target.interruptedRepair().ifPresent(problem -> {
+            throw new ToolException(target.text() + ": " + problem);
+        });
+        boolean inPlace = origin.isBeside(target);
+        if (inPlace && origin.storage().equals(target.storage())) {
+            throw new ToolException(
+                    origin.text() + " already has the storage " + target.storage() + "; nothing was changed");
+        }
+        StorageOwnership ownership = target.ownership();
+        StoredExtent own = StoredExtent.of(source);
+        if (target.hasFolder()) {
+            check(own, target, false);
+        }
+        Config config = target.config();
+        for (String storage : ownership.othersWithData(target.storage())) {
+            if (!inPlace || !storage.equals(ownership.formatOf(origin.storage(), source))) {
+                DataLocation other = new DataLocation(
+                        storage + ":" + config.dataDir(),
+                        StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir()));
+                check(own, other, inPlace && ownership.exclusiveOwner().isEmpty());
+            }
+        }
+    }
+
+    /** @param isLeftover whether the conversion of an earlier release may have left the data, which then needs no option */
+    private void check(StoredExtent own, DataLocation old, boolean isLeftover) throws IOException {
+        StoredExtent other;
+        try {
+            if (!old.holdsData(context)) {
+                return;
+            }
+            try (DataLocation.Opened opened = old.read(context)) {
+                other = StoredExtent.of(opened.storage());
+            }
+        } catch (StorageException | StartException unreadable) {
+            // The plugin or the key of a former owner may be gone.
+            boolean isOutdated = isLeftover
+                    && !target.ownership().owner().equals(Optional.of(old.storage()))
+                    && !StorageOwnership.isStandard(old.storage());
+            boolean isDamaged = unreadable instanceof StorageException failure && failure.isDamage();
+            if (own.givenAway() || !(isOutdated || (setAside && isDamaged))) {
+                throw unreadable;
+            }
+            return;
+        }
+        if (!setAside && !isLeftover) {
+            throw old.notEmpty();
+        }
+        if (origin.isBeside(target) && isNewer(other, own)) {
+            throw new ToolException(old.text() + " (" + other + ") has newer data than " + origin.text() + " (" + own
+                    + "); nothing was changed. To lose the newer data, first move " + old.paths()
+                    + " to another directory");
+        }
+    }
+
+    /**
+     * Of unrelated histories, only the times can be compared. Otherwise the operator's choice of the source applies if each copy is
+     * newer in some respect.
+     */
+    private boolean isNewer(StoredExtent other, StoredExtent own) throws IOException {
+        if (target.ownership().exclusiveOwner().isPresent()) {
+            return other.timeMillis() == 0 ? other.zxid() > own.zxid() : other.timeMillis() > own.timeMillis();
+        }
+        return own.isOlderThan(other) && !(setAside && other.isOlderThan(own));
+    }
+}
