@@ -97,9 +97,9 @@ final class MemberSearch<M> {
         return candidate != null;
     }
 
-    /** Counts the timeout of a connection attempt from a later time. */
-    void connectingSince(long millis) {
-        if (step == Step.CONNECTING) {
+    /** Counts the timeout of the current attempt from a later time. */
+    void restartTimeout(long millis) {
+        if (hasCandidate()) {
             stepDeadline = Math.max(stepDeadline, millis + move().attemptTimeoutMillis());
         }
     }

@@ -435,9 +435,9 @@ public final class SessionRelay<M> {
         return now - lastClientMillis > handshake().timeoutMillis() * 3L / 4;
     }
 
-    /** Reports that the candidate connection has waited behind others until a time. That wait does not count toward its timeout. */
-    public void candidateQueued(long untilMillis) {
-        search.connectingSince(untilMillis);
+    /** Reports that the candidate connection was delayed by others until a time. That delay does not count toward its timeout. */
+    public void candidateDelayed(long untilMillis) {
+        search.restartTimeout(untilMillis);
     }
 
     /** Reports that the connection requested by {@link RelayEffects#connect} is open. */

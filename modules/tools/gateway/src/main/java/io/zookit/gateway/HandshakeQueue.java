@@ -12,11 +12,15 @@ import java.util.concurrent.Executor;
 final class HandshakeQueue {
     static final int CONCURRENT_MAX = 8;
 
+    private static final int GRACE_MILLIS_MAX = 5_000;
+
     private final NavigableSet<Entry> waiting = new TreeSet<>(
             Comparator.<Entry>comparingLong(entry -> entry.expiryMillis).thenComparingLong(entry -> entry.number));
     private int running;
     private long nextNumber;
     private long completedMillis;
+    private long durationMillis;
+    private long receivedMillis;
 
     /** One handshake, which waits or runs until {@link #end}. */
     final class Entry {
@@ -32,7 +36,8 @@ final class HandshakeQueue {
         }
 
         /** Ends a handshake after which the member has responded. */
-        void complete(long now) {
+        void complete(long startMillis, long now) {
+            durationMillis = now - startMillis;
             completedMillis = now;
             end();
         }
@@ -69,6 +74,20 @@ final class HandshakeQueue {
     /** Returns whether another handshake would have to wait. */
     boolean isFull() {
         return running + waiting.size() >= CONCURRENT_MAX;
+    }
+
+    /** Records that the member has sent something on any connection. */
+    void memberActive(long now) {
+        receivedMillis = now;
+    }
+
+    /**
+     * Returns the time from which the timeout of an attempt counts. While the member is active, the attempt gets more time in proportion to the
+     * last handshake, because repeating it on a busy machine would only add work.
+     */
+    long withGrace(long sinceMillis) {
+        long graceMillis = Math.min(GRACE_MILLIS_MAX, CONCURRENT_MAX * durationMillis);
+        return Math.max(sinceMillis, Math.min(receivedMillis, sinceMillis + graceMillis));
     }
 
     /** Returns when a handshake last completed, or 0. */

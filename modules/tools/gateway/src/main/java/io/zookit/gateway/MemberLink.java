@@ -25,8 +25,10 @@ final class MemberLink implements ByteReceiver {
     /** Present with TLS, until the member's first response. */
     private HandshakeQueue.@Nullable Entry handshake;
 
-    /** When the attempt started, or -1 while it is queued. */
-    private long startMillis = -1;
+    private boolean started;
+
+    /** When the attempt was queued, and then when it started. */
+    private long sinceMillis;
 
     MemberLink(MemberTable.Member member, Gateway gateway, ClientHandler client, Upstream upstream) {
         this.member = member;
@@ -42,22 +44,27 @@ final class MemberLink implements ByteReceiver {
         if (gateway.options().memberTls() == null) {
             start();
         } else {
+            sinceMillis = gateway.nowMillis();
             handshake = member.handshakes().add(expiryMillis, this::start, gateway.transport());
         }
     }
 
     /** Returns whether the attempt waits for other TLS handshakes. */
     boolean isQueued() {
-        return startMillis < 0;
+        return !started;
     }
 
     /** Returns the time from which the attempt's timeout counts. A queued attempt times out only if the member completes no other one. */
-    long queuedUntilMillis() {
-        return isQueued() ? member.handshakes().completedMillis() : startMillis;
+    long timeoutStartMillis() {
+        HandshakeQueue queue = member.handshakes();
+        long millis = started ? sinceMillis : Math.max(sinceMillis, queue.completedMillis());
+        // A member without a leader still sends heartbeats.
+        return handshake == null || member.isSuspected(gateway.nowMillis()) ? millis : queue.withGrace(millis);
     }
 
     private void start() {
-        startMillis = gateway.nowMillis();
+        started = true;
+        sinceMillis = gateway.nowMillis();
         SecureSockets tls = gateway.options().memberTls();
         Endpoint endpoint = member.report().endpoint();
         SSLEngine engine = tls == null ? null : tls.engine(endpoint.host(), endpoint.port());
@@ -103,7 +110,7 @@ final class MemberLink implements ByteReceiver {
     @Override
     public boolean received(ByteBuffer bytes) {
         if (handshake != null) {
-            handshake.complete(gateway.nowMillis());
+            handshake.complete(sinceMillis, gateway.nowMillis());
             handshake = null;
         }
         if (upstream != null

@@ -69,7 +69,7 @@ final class MemberTable {
             suspectedUntilMillis = now + SUSPECTED_MILLIS;
         }
 
-        private boolean isSuspected(long now) {
+        boolean isSuspected(long now) {
             return now < suspectedUntilMillis;
         }
     }

@@ -168,6 +168,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void fromMember(MemberLink from, ByteBuffer bytes) {
         long now = gateway.nowMillis();
+        from.member().handshakes().memberActive(now);
         while (from.isOpen() && bytes.hasRemaining()) {
             if (from == link && (streamedBytes > 0 || beginStreaming(bytes, now))) {
                 stream(bytes, now);
@@ -277,7 +278,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             relay.clientActive(gateway.nowMillis());
         }
         if (candidate != null) {
-            relay.candidateQueued(candidate.queuedUntilMillis());
+            relay.candidateDelayed(candidate.timeoutStartMillis());
         }
         if (relay.deadlineMillis() <= dueMillis) {
             relay.tick(gateway.nowMillis());

@@ -121,4 +121,17 @@ class MemberFailureTest {
 
         assertTrue(renewal.closed && session.member().closed);
     }
+
+    @Test
+    void slowHandshakesWithAnActiveMemberGetMoreTimeButNotForever() {
+        sessions.forEach(session -> session.member().disconnect());
+        fixture.pass(300);
+        complete(handshakes(2).get(0));
+        List<Peer> slow = handshakes(2);
+
+        fixture.pass(2_500);
+        assertEquals(slow, handshakes(2));
+        fixture.pass(1_500);
+        assertTrue(slow.stream().allMatch(link -> link.closed));
+    }
 }
