@@ -292,8 +292,8 @@ end_when_others_come() {
   done
 }
 
-# Gives this member a vote, once it has the data. Members of the first start have theirs from the beginning. The members that are stored count before
-# zoo.cfg, so one whose clients are to connect elsewhere now says that to the others too.
+# Gives this member a vote, once it has the data. Members of the first start have theirs from the beginning. A rolling restart does not apply
+# edited lines, so a changed client address needs a reconfiguration too.
 join() {
   local server="$$" counted own
   while kill -0 "$server" 2> /dev/null && [ ! -e "$leaving" ]; do

@@ -3,7 +3,6 @@ package io.zookit.assembly.ensemble;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,9 +24,12 @@ class RollingEditIT {
             ensemble.awaitAll();
             ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
                     .expect(1, "tolerates 1 more failure", remedy);
-            Path original =
-                    Files.copy(edited.configuration().resolveSibling("zoo.cfg.bak"), directory.resolve("edited.cfg"));
-            ToolRun.tool(directory, Map.of(), "check-config", original.toString())
+
+            ToolRun.tool(
+                            directory,
+                            Map.of(),
+                            "check-config",
+                            edited.configuration().toString())
                     .expect(0, remedy);
         }
     }

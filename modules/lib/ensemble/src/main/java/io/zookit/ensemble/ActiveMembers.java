@@ -74,7 +74,8 @@ final class ActiveMembers {
         moveClients(before, next);
         if (settings.zab().reconfigEnabled()) {
             bridge.store(() -> {
-                if (stored.isCommitted(next)) {
+                // An ignored edit stays in the configuration, so that a full restart applies it.
+                if (stored.isCommitted(next) && !editIsUnapplied) {
                     listener.stored(next);
                 }
             });

@@ -118,6 +118,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         publish(node, replica.initialAttributes());
         node.storedMemberships(recovered.known());
         Fork fork = history.fork(node.lastZxid());
+        // The file initialize is the operator's decision that this server votes again.
         node.storedFork(fork == Fork.CONFLICT && parts().missingData().isExpected() ? Fork.STANDALONE : fork);
         if (recovered.undecided() != null) {
             node.recoveredMembership(recovered.undecided());

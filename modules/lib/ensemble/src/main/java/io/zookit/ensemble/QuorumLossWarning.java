@@ -76,7 +76,7 @@ final class QuorumLossWarning {
         return event + "missing " + silent.stream().map(id -> name(id, members)).collect(Collectors.joining(", "))
                 + " of the voters " + members.voters()
                 + known.all().stream()
-                        .filter(former -> !former.hasQuorumOf(members.toText()))
+                        .filter(former -> !former.hasSameQuorumAs(members.toText()))
                         .map(former -> ". The edited lines also need a quorum of " + former.voters())
                         .distinct()
                         .collect(Collectors.joining())

@@ -7,6 +7,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.Fork;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
@@ -192,6 +193,12 @@ public final class StoredHistory {
 
     void saveFork(Fork fork, long lastZxid) {
         save(Fork.STORED_AS, fork.text(lastZxid));
+    }
+
+    /** Returns whether {@code force-quorum} has started this history in an epoch. */
+    boolean isForcedIn(long epoch) {
+        byte[] value = storage.values().get(COMMITTED);
+        return value != null && epoch != 0 && ForcedOrigin.firstEpoch(committed(value)[1], epoch) == epoch;
     }
 
     /** Returns whether there are transactions, and only a standalone server has used them. */

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +79,13 @@ public final class StoredMembership {
         if (known.committed() == null && self != null && history.isOnlyStandalone()) {
             write(KnownMemberships.of(MembershipText.parse(self.withVote(true).toString())));
         }
+        if (linesComment.isEmpty()
+                && Zxid.counter(known.version()) == 0
+                && history.isForcedIn(Zxid.epoch(known.version()))) {
+            // Up to 1.1.0, force-quorum stored a version that does not identify a reconfiguration.
+            known = KnownMemberships.of(
+                    Objects.requireNonNull(known.committed()).withVersion(known.version() + 1));
+        }
         Membership logged = settings.zab().reconfigEnabled() ? recoverLog(history.newestSnapshot()) : null;
         MembershipRules.Source source = source(known.committed());
         if (logged != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
@@ -90,7 +98,7 @@ public final class StoredMembership {
         }
         return switch (source) {
             case CONFIGURATION -> new Startup(settings.configured(), logged, known);
-            case STORED -> new Startup(Membership.of(known.all().get(0)), logged, known);
+            case STORED -> new Startup(Membership.of(Objects.requireNonNull(known.committed())), logged, known);
             case PROVISIONAL_LINES ->
                 new Startup(
                         settings.configured().withVersion(0),
@@ -253,7 +261,7 @@ public final class StoredMembership {
      * that is about to replace it. Called on the log thread after earlier appends.
      */
     void save(KnownMemberships next, Membership active) {
-        MembershipText committed = next.all().get(0);
+        MembershipText committed = Objects.requireNonNull(next.committed());
         boolean isNewer = known.committed() == null || next.version() > known.version();
         boolean supersedes = isNewer
                 && next.version() == active.version()

@@ -14,6 +14,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
+import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.TxnCodec;
@@ -218,6 +219,14 @@ class StoredMembershipTest {
         assertEquals(
                 new StoredMembership.Startup(CONFIGURED, null, KnownMemberships.of(CONFIGURED.toText())),
                 open(CONFIGURED, true).start());
+    }
+
+    @Test
+    void anUpgradeKeepsAForcedQuorum() {
+        storage.values()
+                .put(Membership.STORED_AS, "server.1=a:1:2\nversion=700000000".getBytes(StandardCharsets.UTF_8));
+        new StoredHistory(storage).saveCommitted(Zxid.of(7, 1), ForcedOrigin.of(7, 42));
+        assertEquals(1, open(CONFIGURED, true).start().active().voters().size());
     }
 
     @Test

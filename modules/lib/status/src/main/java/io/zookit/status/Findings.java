@@ -32,7 +32,7 @@ final class Findings {
         return member.inQuorum()
                 && !member.diverged()
                 && !isUndersized(member, leader)
-                && ServerLineCheck.differences(member, config).isEmpty()
+                && ServerLineCheck.differences(member, leader, config).isEmpty()
                 && !isAtRisk(report)
                 && !"timed_out".equals(report.text(Field.WRITE))
                 && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
@@ -91,11 +91,12 @@ final class Findings {
                         : time.toHours() > 1 ? time.toHours() + " hours" : time.toMinutes() + " min"));
     }
 
-    private static List<String> serverLines(Member member, @Nullable EnsembleConfig config) {
+    private static List<String> serverLines(
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
         if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
             return List.of("was started with server lines that do not apply. " + MembershipRules.EDIT_REMEDY);
         }
-        List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, config) : List.of();
+        List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, leader, config) : List.of();
         return differences.isEmpty()
                 ? List.of()
                 : List.of("has other server lines than the leader (" + String.join("; ", differences)
@@ -128,7 +129,7 @@ final class Findings {
             case STARTING, DOWN, UNREACHABLE ->
                 found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
         }
-        found.addAll(serverLines(member, config));
+        found.addAll(serverLines(member, leader, config));
         if (member.diverged()) {
             found.add("has a digest mismatch: its data differs from "
                     + ("mismatch".equals(report.text(Field.DIGEST)) ? "the leader's" : "that of most voters"));

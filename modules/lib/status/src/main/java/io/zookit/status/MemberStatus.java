@@ -91,6 +91,8 @@ public final class MemberStatus {
         UNAPPLIED_LINES,
         /** Present if the membership is Apache ZooKeeper's znode, which may come from an old snapshot. Set by the collector. */
         UNVERIFIED_LINES,
+        /** Present if the member's own line has another host than its peers use, and theirs is reachable. Set by the collector. */
+        HOST_ALIAS,
         /** The plugins that are not ready, and their reasons; absent if all are ready. */
         READINESS_FAILURES;
 

@@ -2,6 +2,7 @@ package io.zookit.status;
 
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.wire.MembershipDifferences;
+import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class ServerLineCheck {
     }
 
     /** Returns the differences of a voter. One with another version is not compared, because votes spread the newer membership. */
-    static List<String> differences(Member member, @Nullable EnsembleConfig reference) {
+    static List<String> differences(Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig reference) {
         EnsembleConfig own = member.report().verifiedConfig().orElse(null);
         if (!member.voter()
                 || own == null
@@ -33,7 +34,56 @@ final class ServerLineCheck {
                 || (own.version() != 0 && own.version() != reference.version())) {
             return List.of();
         }
+        // A follower evidently reaches its leader.
+        own = withHostOf(reference, leader == null ? null : leader.number(MemberStatus.Field.ID), own);
+        if (member.report().text(MemberStatus.Field.HOST_ALIAS) != null) {
+            own = withHostOf(reference, member.id(), own);
+        }
         return MembershipDifferences.between(own.voterLines(), reference.voterLines());
+    }
+
+    /** Takes one line from the reference, if only its host differs. */
+    private static EnsembleConfig withHostOf(EnsembleConfig reference, @Nullable Long id, EnsembleConfig own) {
+        ServerLine ours = id == null ? null : own.servers().get(id);
+        ServerLine theirs = id == null ? null : reference.servers().get(id);
+        return ours != null
+                        && theirs != null
+                        && ours.voter() == theirs.voter()
+                        && ours.electionAddress().port()
+                                == theirs.electionAddress().port()
+                        && ours.quorumAddress().port() == theirs.quorumAddress().port()
+                ? own.with(theirs)
+                : own;
+    }
+
+    /** Checks the address that the peers use for a member that names itself differently, as it does behind NAT. Blocks. */
+    static Observation checkAlias(Observation seen, @Nullable EnsembleConfig reference, Network network) {
+        Long id = seen.id();
+        ServerLine dialed =
+                id == null || reference == null ? null : reference.servers().get(id);
+        if (dialed == null
+                || seen.report()
+                        .verifiedConfig()
+                        .map(own -> own.servers().get(dialed.id()))
+                        .map(ServerLine::electionAddress)
+                        .filter(own -> !own.isWildcard() && !own.equals(dialed.electionAddress()))
+                        .isEmpty()) {
+            return seen;
+        }
+        try {
+            network.connect(dialed.electionAddress());
+            return new Observation(
+                    id,
+                    seen.address(),
+                    seen.state(),
+                    seen.detail(),
+                    seen.report().toBuilder()
+                            .set(MemberStatus.Field.HOST_ALIAS, true)
+                            .build());
+        } catch (ProbeException unreachable) {
+            // The difference is then reported.
+            return seen;
+        }
     }
 
     /** Returns a note for a serving voter whose lines are unknown, unless the members have agreed on a version. */

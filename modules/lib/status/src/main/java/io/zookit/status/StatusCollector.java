@@ -143,7 +143,10 @@ public final class StatusCollector {
         }
         all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
         List<Observation> completed = local == null ? all : tasks.map(all, probe::relayed, seen -> seen);
-        return new Assessment(adoptConfig(completed), completed, self).status(wallMillis.getAsLong());
+        EnsembleConfig reference = adoptConfig(completed);
+        List<Observation> checked =
+                tasks.map(completed, seen -> ServerLineCheck.checkAlias(seen, reference, network), seen -> seen);
+        return new Assessment(reference, checked, self).status(wallMillis.getAsLong());
     }
 
     /** Adds the serving members that only a server in another epoch than the leader's lists in its membership. */

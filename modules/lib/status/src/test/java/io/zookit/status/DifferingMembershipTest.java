@@ -66,6 +66,17 @@ class DifferingMembershipTest {
     }
 
     @Test
+    void anotherNameForAMemberCountsOnlyIfItIsReachable() {
+        MemberStatus.Builder third =
+                zookit(3, "follower", THREE.replace("=a:", "=public:").replace("=c:", "=private:"));
+        assertEquals(0, status(zookit(1, "leader", THREE), third).faultTolerance());
+        assertEquals(
+                1,
+                status(zookit(1, "leader", THREE), third.set(Field.HOST_ALIAS, true))
+                        .faultTolerance());
+    }
+
+    @Test
     void theZnodeOfAnApacheMemberIsNotTrusted() {
         EnsembleStatus status =
                 status(apache(1, "leader", FIVE).set(Field.UNVERIFIED_LINES, true), zookit(3, "follower", THREE));

@@ -29,6 +29,11 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
         return text.isEmpty() ? NONE : new KnownMemberships(MembershipText.parse(text), inComments(UNDECIDED, text));
     }
 
+    /** Returns whether a stored value, which may be malformed, has an undecided membership. */
+    public static boolean hasUndecided(String stored) {
+        return stored.contains(UNDECIDED);
+    }
+
     /** Parses the {@link #voteComments} in a vote, or throws {@link MembershipFormatException}. */
     public static KnownMemberships parseVote(String text) {
         List<MembershipText> committed = inComments(COMMITTED, text);
@@ -83,11 +88,11 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
     public KnownMemberships withUndecided(MembershipText next) {
         List<MembershipText> kept = new ArrayList<>();
         for (MembershipText each : undecided) {
-            if (each.hasQuorumOf(next) && each.version() >= next.version()) {
+            if (each.hasSameQuorumAs(next) && each.version() >= next.version()) {
                 return this;
             }
             // The first entry shows from which zxid the reconfigurations in the log are relevant.
-            if (kept.isEmpty() || !each.hasQuorumOf(next)) {
+            if (kept.isEmpty() || !each.hasSameQuorumAs(next)) {
                 kept.add(each);
             }
         }
@@ -104,7 +109,7 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
         if (committed != null && !replaces(next, committed)) {
             return this;
         }
-        KnownMemberships before = committed != null && committed.version() == 0 && !committed.hasQuorumOf(next)
+        KnownMemberships before = committed != null && committed.version() == 0 && !committed.hasSameQuorumAs(next)
                 ? withUndecided(committed.withVersion(Zxid.of(currentEpoch, 0)))
                 : this;
         return new KnownMemberships(
@@ -114,6 +119,7 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
 
     /** Equal versions can differ, if a dynamic file was edited or empty servers have elected a leader of their own. */
     static boolean replaces(MembershipText next, MembershipText earlier) {
-        return next.version() > earlier.version() || (next.version() == earlier.version() && next.hasQuorumOf(earlier));
+        return next.version() > earlier.version()
+                || (next.version() == earlier.version() && next.hasSameQuorumAs(earlier));
     }
 }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * 4   otherwise                                                the lines, with version 0
  * </pre>
  *
+ * <p>An older file that keeps no stored address belongs to row 4.
+ *
  * <p>Two rules complete the table: {@linkplain #requiredQuorum both quorums}, and {@linkplain #newVotersMayHelp new voters help}.
  */
 public final class MembershipRules {
@@ -130,7 +132,7 @@ public final class MembershipRules {
     public static Quorum requiredQuorum(Quorum usual, MembershipText active, KnownMemberships known) {
         Quorum required = usual;
         for (MembershipText each : known.all()) {
-            if (!each.hasQuorumOf(active)) {
+            if (!each.hasSameQuorumAs(active)) {
                 required = new Quorum.Both(each.quorum(), required);
             }
         }

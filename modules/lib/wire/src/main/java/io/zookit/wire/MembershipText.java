@@ -120,7 +120,7 @@ public record MembershipText(
     }
 
     /** Returns whether another membership has the same voters, groups and weights, whatever their addresses. */
-    public boolean hasQuorumOf(MembershipText other) {
+    public boolean hasSameQuorumAs(MembershipText other) {
         return groups.isEmpty() && other.groups.isEmpty()
                 ? voters().equals(other.voters())
                 : quorum().equals(other.quorum());

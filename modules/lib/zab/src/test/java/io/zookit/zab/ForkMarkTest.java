@@ -36,6 +36,32 @@ class ForkMarkTest {
     }
 
     @Test
+    void standaloneWritesAreNotMixedWithOthersOfTheirEpoch() {
+        NodeHistory diff = accepted("vote 3 LEADING 3 2/5 round 4 epoch 3", "vote 2 FOLLOWING 3 2/5 round 4 epoch 3")
+                .then("from -1 DIFF 2/5");
+        diff.assertEffect("from -1 PROPOSAL 1/10", "save fork CONFLICT");
+        diff.then("from -1 PROPOSAL 2/1").assertEffect("from -1 PROPOSAL 2/2", "append 2/2");
+        inSameEpoch(started("STANDALONE"), -1).assertEffect("from -1 DIFF 1/9", "save fork CONFLICT");
+    }
+
+    @Test
+    void theLeaderOfTheSameEpochHasTimeToApplyItsCommits() {
+        NodeHistory first = inSameEpoch(
+                new NodeHistory("server 1 of 1 2 3 log 1/9 committed 1/9 accepted 1 current 1").then("start"), -1);
+        assertFalse(first.effectsOf("from -1 TRUNC 1/8").contains("save fork CONFLICT"));
+        inSameEpoch(first.then("from -1 TRUNC 1/8", "time 1000"), -2)
+                .assertEffect("from -2 TRUNC 1/8", "save fork CONFLICT");
+    }
+
+    private static NodeHistory inSameEpoch(NodeHistory looking, int link) {
+        return looking.then(
+                "vote 3 LEADING 3 1/0 round 9 epoch 1",
+                "vote 2 FOLLOWING 3 1/0 round 9 epoch 1",
+                "leader " + link,
+                "from " + link + " LEADERINFO 1");
+    }
+
+    @Test
     void aLeaderThatContinuesTheHistoryClearsTheMarker() {
         accepted("vote 3 LOOKING 3 1/9 round 1 epoch 1")
                 .then("from -1 DIFF 1/9", "from -1 NEWLEADER 3", "saved 3 3")

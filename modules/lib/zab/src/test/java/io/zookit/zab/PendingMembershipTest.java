@@ -92,6 +92,21 @@ class PendingMembershipTest {
         });
     }
 
+    @Test
+    void anEditedDynamicFileStillNeedsTheQuorumOfItsLastLeader() {
+        NodeHistory looking = versioned
+                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 1/0 1 2 3 5 6", "saved 2 2")
+                .then(
+                        "from -1 UPTODATE",
+                        "cut -1",
+                        "down 3",
+                        "time 60",
+                        "vote 1 LOOKING 2 1/3 round 2 epoch 2",
+                        "time 100");
+        looking.assertEffect("look", "LOOKING");
+        looking.then("vote 3 LOOKING 2 1/3 round 2 epoch 2").assertEffect("look", "LEADING");
+    }
+
     private static List<String> activatedAtCut(NodeHistory learner) {
         return learner.effectsOf("cut -1").stream()
                 .filter(effect -> effect.startsWith("members"))

@@ -44,7 +44,9 @@ class SnapshotMembersTest {
                 Waiting.until(() -> server.reloads() == 1, () -> "the snapshot has taken the place of everything");
             }
             ensemble.stop(1);
-            assertEquals(List.of(members), stored);
+            assertEquals(
+                    List.of(Membership.parse(members)),
+                    stored.stream().map(Membership::parse).toList());
             // NEWLEADER has never come.
             assertEquals(Membership.parse(members), members(ensemble.start(1)));
         }

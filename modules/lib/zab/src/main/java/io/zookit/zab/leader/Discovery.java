@@ -260,7 +260,7 @@ final class Discovery {
                 && (isComplete() || !uncounted.contains(id))
                 && (learners.ofVoter(id) != null || election.peers().hasElected(id, election.round()));
         if (!members.quorum().holds(id -> id == members.self() || supports.test(id))) {
-            transitions.startElection("too few voters support this server as the leader");
+            transitions.startElection("too few voters support this server as the leader any longer");
         }
     }
 

@@ -130,7 +130,7 @@ final class Handshake {
         if (message instanceof QuorumMessage.LeaderInfo info) {
             leaderInfo(info);
         } else if (message instanceof QuorumMessage.Diff) {
-            begin("DIFF", storage.log().lastZxid(), history::diff);
+            begin("DIFF", storage.log().lastZxid(), () -> history.diff(epoch));
         } else if (message instanceof QuorumMessage.Trunc trunc) {
             begin("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
         } else if (message instanceof QuorumMessage.Snap snap) {

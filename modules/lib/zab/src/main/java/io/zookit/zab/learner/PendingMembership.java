@@ -54,9 +54,7 @@ final class PendingMembership {
     void ofLeader(byte[] config) {
         Membership named = Membership.parse(config);
         ofLeader = named;
-        if (named.version() > members.newest().version()) {
-            members.proposeWithEpoch(named);
-        }
+        members.namedByLeader(named);
     }
 
     /**

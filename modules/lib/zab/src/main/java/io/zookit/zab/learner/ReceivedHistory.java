@@ -47,7 +47,19 @@ final class ReceivedHistory {
         return committedZxid;
     }
 
-    void diff() {
+    /** Ends the role if the leader is about to change an epoch in which this server's history has forked. */
+    private boolean isForked(long epoch) {
+        boolean forked = storage.floor().forbidsChanging(link.leader(), epoch);
+        if (forked) {
+            link.abandon("the history of this server has forked from the leader's in epoch " + epoch);
+        }
+        return forked;
+    }
+
+    void diff(long leaderEpoch) {
+        if (isForked(leaderEpoch)) {
+            return;
+        }
         begun = true;
         committedZxid = storage.log().lastZxid();
         if (ownEnd() != committedZxid) {
@@ -56,6 +68,9 @@ final class ReceivedHistory {
     }
 
     void trunc(long zxid) {
+        if (isForked(Zxid.epoch(storage.log().lastZxid()))) {
+            return;
+        }
         begun = true;
         committedZxid = zxid;
         if (storage.floor().forbids(link.leader(), zxid)) {
@@ -74,6 +89,9 @@ final class ReceivedHistory {
     }
 
     void snap(long zxid) {
+        if (isForked(Zxid.epoch(storage.log().lastZxid()))) {
+            return;
+        }
         isSnapshot = true;
         begun = true;
         if (storage.floor().forbids(link.leader(), zxid)) {
@@ -117,6 +135,9 @@ final class ReceivedHistory {
         if (!History.follows(zxid, storage.log().lastZxid())) {
             link.abandon("the leader sends " + Zxid.text(zxid) + " after "
                     + Zxid.text(storage.log().lastZxid()) + ": transactions are missing in between");
+            return false;
+        }
+        if (isForked(Zxid.epoch(zxid))) {
             return false;
         }
         storage.log().append(zxid, txn);

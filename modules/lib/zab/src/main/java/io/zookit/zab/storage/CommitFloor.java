@@ -132,17 +132,10 @@ public final class CommitFloor {
      * @param leader the leader that wants this server to adopt that history
      */
     public boolean forbids(long leader, long lastZxid) {
-        if (lastZxid >= zxid && !fork.protectsLog()) {
+        if (lastZxid >= zxid) {
             return false;
         }
         fork.leaderRefused();
-        if (lastZxid >= zxid) {
-            reportConflict(
-                    leader,
-                    "server " + leader
-                            + " is the leader and would discard writes that this server has accepted outside its ensemble, for example as a standalone server");
-            return true;
-        }
         reportConflict(
                 leader,
                 "server " + leader
@@ -168,6 +161,22 @@ public final class CommitFloor {
     public void meetsEmpty(long leader) {
         reportConflict(
                 leader, "server " + leader + " is the leader but has no data, while this server has committed data");
+    }
+
+    /**
+     * Returns whether a leader's changes to an epoch would discard or mix with writes that the {@link ForkMark} protects, and reports
+     * the conflict if so.
+     */
+    public boolean forbidsChanging(long leader, long epoch) {
+        if (!fork.endsIn(epoch)) {
+            return false;
+        }
+        fork.leaderRefused();
+        reportConflict(
+                leader,
+                "server " + leader
+                        + " is the leader but lacks writes that this server has accepted outside its ensemble, for example as a standalone server");
+        return true;
     }
 
     /** Reports the conflict that the {@link ForkMark} has recorded. */

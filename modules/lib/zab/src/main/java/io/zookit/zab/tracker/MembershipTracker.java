@@ -12,6 +12,7 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.LocalStorage;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ public final class MembershipTracker {
     private Membership active;
     private @Nullable Membership proposed;
     private KnownMemberships known = KnownMemberships.NONE;
+    /** The membership in the last NEWLEADER. */
+    private @Nullable Membership ofLeader;
     /** The text of the last save, or an empty string before the first one. */
     private String saved = "";
     /** The version below which the current leader's server lines supersede the memberships in its history. */
@@ -159,7 +162,7 @@ public final class MembershipTracker {
         MembershipText committed = vote.known().committed();
         if (committed != null) {
             next = withCommitted(next, committed);
-            if (!committed.hasQuorumOf(next.all().get(0))) {
+            if (!committed.hasSameQuorumAs(Objects.requireNonNull(next.committed()))) {
                 next = next.withUndecided(committed.withVersion(version));
             }
         }
@@ -174,9 +177,27 @@ public final class MembershipTracker {
         return inHistory.version() < supersededBelow;
     }
 
-    /** Saves the membership under which this server starts to serve. Its leader has decided all earlier edits. */
+    /** Records the membership in NEWLEADER, and proposes it if it is newer. */
+    public void namedByLeader(Membership named) {
+        ofLeader = named;
+        if (named.version() > newest().version()) {
+            proposeWithEpoch(named);
+        }
+    }
+
+    /**
+     * Saves the membership under which this server starts to serve. Its leader has decided all earlier edits. An edited dynamic file
+     * keeps its version, and stays provisional under a leader with other voters.
+     */
     public void served() {
-        save(KnownMemberships.of(active.toText().withVersion(reconfigEnabled() ? active.version() : 0)));
+        MembershipText served = active.toText().withVersion(reconfigEnabled() ? active.version() : 0);
+        if (ofLeader != null
+                && served.version() != 0
+                && ofLeader.version() == served.version()
+                && !served.hasSameQuorumAs(ofLeader.toText())) {
+            served = ofLeader.toText();
+        }
+        save(KnownMemberships.of(served));
     }
 
     /**

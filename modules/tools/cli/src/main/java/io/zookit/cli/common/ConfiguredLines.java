@@ -20,4 +20,13 @@ public final class ConfiguredLines {
     public static MembershipText parse(Config config) {
         return MembershipText.parse(text(config).replace(" ", ""));
     }
+
+    /** Returns the version in the name of the dynamic file, or 0. */
+    public static long version(Config config) {
+        return config.entries().stream()
+                .filter(entry -> entry.key().equals("dynamicConfigFile"))
+                .mapToLong(entry -> MembershipText.versionOfFile(entry.value()))
+                .findFirst()
+                .orElse(0);
+    }
 }

@@ -27,11 +27,7 @@ final class MembershipCheck {
                 || !place.hasFolder()) {
             return Optional.empty();
         }
-        long version = config.entries().stream()
-                .filter(entry -> entry.key().equals("dynamicConfigFile"))
-                .mapToLong(entry -> MembershipText.versionOfFile(entry.value()))
-                .findFirst()
-                .orElse(0);
+        long version = ConfiguredLines.version(config);
         try (Storage storage = place.load(context)) {
             String stored = new StoredValues(StoredValues.withoutOpening(storage), storage.location()).membership();
             return compare(

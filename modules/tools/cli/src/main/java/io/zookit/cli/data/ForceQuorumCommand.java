@@ -99,7 +99,8 @@ public final class ForceQuorumCommand extends RebuildCommand {
                 StoredValues.COMMITTED,
                 StoredValues.committed(Zxid.of(epoch, 1), origin),
                 StoredValues.MEMBERSHIP,
-                config.linesComment() + line + "\nversion=" + Long.toHexString(Zxid.of(epoch, 1)));
+                config.linesComment(stored.values().membership()) + line + "\nversion="
+                        + Long.toHexString(Zxid.of(epoch, 1)));
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);
         config.apply(copy, out());
         return config.needsInstallation() ? ExitCodes.FINDINGS : exitCode;

@@ -28,10 +28,12 @@ final class ForcedConfiguration {
     private final String text;
     private final MembershipText lines;
     private final boolean writable;
+    private final boolean isDynamic;
     private final boolean overridden;
 
     ForcedConfiguration(Path file, Config config, ServerLine self) throws IOException {
         this.file = file;
+        this.isDynamic = ConfiguredLines.version(config) != 0;
         this.lines = ConfiguredLines.parse(config);
         this.dataDirectory = config.dataDir();
         this.text = withOnlyMember(file, self.withVote(true));
@@ -57,9 +59,9 @@ final class ForcedConfiguration {
         return !writable && !overridden;
     }
 
-    /** Returns the comment with which the stored membership overrides the lines of a read-only file, and no others. */
-    String linesComment() {
-        return writable ? MembershipRules.NO_LINES : MembershipRules.linesComment(lines);
+    /** Returns the comment with which the stored membership overrides the old lines, which may be read-only or generated again. */
+    String linesComment(String stored) {
+        return isDynamic ? MembershipRules.linesCommentIn(stored) : MembershipRules.linesComment(lines);
     }
 
     /** Prints the consequence of a read-only file. */

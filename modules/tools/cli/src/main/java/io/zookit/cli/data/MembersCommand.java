@@ -80,7 +80,7 @@ public final class MembersCommand extends DataCommand {
         String stored = value == null ? "" : new String(value, StandardCharsets.UTF_8);
         print("stored with the data", stored, out);
         print("in " + place(), configured, out);
-        boolean isDecided = KnownMemberships.parseVote(stored).undecided().isEmpty();
+        boolean isDecided = !KnownMemberships.hasUndecided(stored);
         if (replace
                 && isDecided
                 && (stored.isEmpty() ? !reconfigEnabled : normalized(stored).equals(normalized(configured)))) {

@@ -163,11 +163,6 @@ final class ToolsTest {
         Run different = run("members", config.toString());
         assertEquals(ExitCodes.FINDINGS, different.exitCode(), different.text());
         assertTrue(different.text().contains("--replace"), different.text());
-        Run edited = run("check-config", config.toString());
-        assertTrue(edited.text().contains("edited lines apply only if all members stop"), edited.text());
-        Files.writeString(config, Files.readString(config).replace("server.3", "server.4"));
-        Run stranded = run("check-config", config.toString());
-        assertTrue(stranded.text().contains("no quorum of the previous voters [1, 3]"), stranded.text());
 
         Files.writeString(config, Files.readString(config).replace("other:2888:3888", "other"));
         assertEquals(

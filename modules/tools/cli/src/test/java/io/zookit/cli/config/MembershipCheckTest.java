@@ -1,0 +1,24 @@
+package io.zookit.cli.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.wire.MembershipText;
+import org.junit.jupiter.api.Test;
+
+class MembershipCheckTest {
+    private static final String ONE = "server.1=a:1:2\n";
+    private static final String TWO = ONE + "server.2=b:1:2\n";
+
+    @Test
+    void eachKindOfDifferenceHasItsRemedy() {
+        assertEquals("", warning(TWO, TWO + "version=100000000"));
+        assertTrue(warning(TWO, ONE + "version=100000000").contains("only if all members stop"));
+        assertTrue(warning(ONE, TWO + "version=100000000").contains("no quorum of the previous voters [1, 2]"));
+        assertTrue(warning(ONE, TWO + "version=100000005").contains("Update the lines"));
+    }
+
+    private static String warning(String lines, String stored) {
+        return MembershipCheck.compare(1, MembershipText.parse(lines), stored).orElse("");
+    }
+}
