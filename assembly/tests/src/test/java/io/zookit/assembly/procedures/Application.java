@@ -1,0 +1,65 @@
+package io.zookit.assembly.procedures;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Member;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.admin.ZooKeeperAdmin;
+
+/** Writes znodes with Apache's client, and remembers which were acknowledged. */
+final class Application {
+    private static final int WRITES_PER_BATCH = 5;
+
+    private final Set<String> acknowledged = new TreeSet<>();
+    private int nextNumber;
+
+    private interface Requests {
+        void send(ZooKeeperAdmin session) throws KeeperException, InterruptedException;
+    }
+
+    Set<String> acknowledged() {
+        return Set.copyOf(acknowledged);
+    }
+
+    /** Gives up the writes since a backup. */
+    void expectOnly(Set<String> names) {
+        acknowledged.retainAll(names);
+    }
+
+    void write(Member member) throws IOException, KeeperException, InterruptedException {
+        inSession(member, session -> {
+            for (int i = 0; i < WRITES_PER_BATCH; i++) {
+                String name = "write-" + nextNumber++;
+                session.create("/" + name, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                acknowledged.add(name);
+            }
+        });
+    }
+
+    /** Opening the session is a write, so the member has applied all earlier ones. */
+    Set<String> missingOn(Member member) throws IOException, KeeperException, InterruptedException {
+        Set<String> missing = new TreeSet<>(acknowledged);
+        inSession(member, session -> session.getChildren("/", false).forEach(missing::remove));
+        return missing;
+    }
+
+    static void reconfigure(Member member, List<String> serverLines)
+            throws IOException, KeeperException, InterruptedException {
+        inSession(member, session -> session.reconfigure(null, null, serverLines, -1, null));
+    }
+
+    private static void inSession(Member member, Requests requests)
+            throws IOException, KeeperException, InterruptedException {
+        ZooKeeperAdmin session = new ZooKeeperAdmin(member.connectString(), Client.SESSION_TIMEOUT_MILLIS, event -> {});
+        try {
+            requests.send(session);
+        } finally {
+            session.close();
+        }
+    }
+}

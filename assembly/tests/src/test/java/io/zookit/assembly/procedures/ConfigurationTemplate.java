@@ -1,0 +1,65 @@
+package io.zookit.assembly.procedures;
+
+import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.Ports;
+import io.zookit.assembly.fixture.Timing;
+import io.zookit.assembly.procedures.Procedure.Option;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Produces the lines of {@code zoo.cfg} that both servers accept, except for the directories. */
+final class ConfigurationTemplate {
+    private final Ensemble ensemble;
+    private final Set<Option> options;
+    private final List<String> common = new ArrayList<>(Timing.CHECK.lines());
+    private final Map<String, String> peerPorts = new HashMap<>();
+
+    ConfigurationTemplate(Ensemble ensemble, Set<Option> options, Path keyDirectory) throws Exception {
+        this.ensemble = ensemble;
+        this.options = options;
+        common.addAll(List.of(
+                "4lw.commands.whitelist=*",
+                "admin.enableServer=false",
+                "skipACL=yes",
+                "extendedTypesEnabled=true",
+                "preAllocSize=64",
+                "standaloneEnabled=" + !options.contains(Option.STANDALONE_DISABLED)));
+        if (options.contains(Option.FREQUENT_SNAPSHOTS)) {
+            common.add("snapCount=10");
+        }
+        if (options.contains(Option.QUORUM_TLS)) {
+            Keys keys = new Keys(keyDirectory);
+            common.add("sslQuorum=true");
+            common.addAll(List.of(keys.linesForMembers(keys.issueForLoopbacks("member", Layout.ADDRESS_MAX))));
+        }
+    }
+
+    List<String> lines(int id, Layout layout) {
+        List<String> lines = new ArrayList<>(common);
+        lines.add("reconfigEnabled=" + layout.reconfigEnabled());
+        if (!options.contains(Option.CLIENT_PORT_IN_LINES)) {
+            lines.add("clientPortAddress=127.0.0.1");
+            lines.add("clientPort=" + ensemble.member(id).clientPort());
+        }
+        lines.addAll(serverLines(layout));
+        return lines;
+    }
+
+    List<String> serverLines(Layout layout) {
+        return layout.ids().stream().map(id -> serverLine(id, layout.line(id))).toList();
+    }
+
+    private String serverLine(int id, Layout.Line line) {
+        String start = "server." + id + "=" + line.host();
+        String ports = peerPorts.computeIfAbsent(start, key -> Ports.free() + ":" + Ports.free());
+        String clients = options.contains(Option.CLIENT_PORT_IN_LINES)
+                ? ";" + ensemble.member(id).connectString()
+                : "";
+        return start + ":" + ports + ":" + line.role() + clients;
+    }
+}

@@ -1,0 +1,31 @@
+package io.zookit.assembly.procedures;
+
+import java.util.Set;
+
+/** An intended difference from ZooKeeper. The page "Compatibility" lists each. */
+enum KnownDifference {
+    OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION {
+        @Override
+        boolean explains(Observation reference, Observation actual, Deployment deployment) {
+            return actual.healthy()
+                    && actual.voters().equals(deployment.previousVoters())
+                    && !actual.voters().equals(reference.voters());
+        }
+    },
+
+    EDIT_NEEDS_THE_OLD_QUORUM {
+        @Override
+        boolean explains(Observation reference, Observation actual, Deployment deployment) {
+            Set<Integer> oldVoters = deployment.previousVoters().keySet();
+            long remaining =
+                    oldVoters.stream().filter(reference.voters()::containsKey).count();
+            return 2 * remaining <= oldVoters.size()
+                    && !oldVoters.isEmpty()
+                    && actual.serving().isEmpty()
+                    && deployment.logs().contains("stored-membership --replace");
+        }
+    };
+
+    /** Returns whether the situation is the documented one, and Zookit behaves as documented. */
+    abstract boolean explains(Observation reference, Observation actual, Deployment deployment);
+}

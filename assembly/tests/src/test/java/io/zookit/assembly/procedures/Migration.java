@@ -1,0 +1,235 @@
+package io.zookit.assembly.procedures;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.Znodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Moves one stopped server between ZooKeeper, Zookit and the storage formats. Like an operator, it knows which folder has the live data. */
+final class Migration {
+    /** More than the application writes in a whole procedure, so that the rehearsal has the higher zxid. */
+    private static final int REHEARSAL_ZNODES = 100;
+
+    private static final String FILE_BACKUP = "backup-1";
+
+    private enum Format {
+        FILES("files", "version-2"),
+        MAPDB("mapdb", "mapdb-1");
+
+        final String storage;
+        final String folder;
+
+        Format(String storage, String folder) {
+            this.storage = storage;
+            this.folder = folder;
+        }
+
+        Format other() {
+            return this == FILES ? MAPDB : FILES;
+        }
+    }
+
+    private final Host host;
+    private final Member member;
+    private Format live = Format.MAPDB;
+    private boolean hasSecondFormat;
+    private int foldersSetAside;
+
+    Migration(Host host) {
+        this.host = host;
+        this.member = host.member();
+    }
+
+    void installZooKeeper() {
+        member.becomes(Member.Kind.APACHE);
+        live = Format.FILES;
+    }
+
+    void switchToZookit() {
+        member.becomes(Member.Kind.OURS);
+        member.startsThrough(List.of());
+    }
+
+    void switchToImage() {
+        Path distribution = Distribution.built().directory();
+        List<Path> volumes = host.volumes();
+        member.becomes(Member.Kind.OURS);
+        // The shell ignores the usual command, which follows as further arguments.
+        member.startsThrough(List.of(
+                "env",
+                "PATH=" + distribution.resolve("bin") + ":" + System.getenv("PATH"),
+                "ZOO_UID=0",
+                "ZOO_CONF_DIR=" + member.configuration().getParent(),
+                "ZOO_DATA_DIR=" + member.data(),
+                "ZOO_DATA_LOG_DIR=" + volumes.get(volumes.size() - 1),
+                "sh",
+                "-c",
+                "exec \"$0\" zkServer.sh start-foreground",
+                distribution.resolve("image/docker-entrypoint.sh").toString()));
+    }
+
+    /** Forgets to convert at first, and then runs the command that the directory names. */
+    void switchToZooKeeper() throws Exception {
+        member.becomes(Member.Kind.APACHE);
+        if (live == Format.MAPDB) {
+            host.start();
+            assertEquals(1, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
+            String advice = Files.readAllLines(member.data().resolve("version-2/snapshot.-2")).stream()
+                    .filter(line -> line.contains("zkTool.sh"))
+                    .findFirst()
+                    .orElseThrow();
+            tool(advice.replace("zkTool.sh", "").replace("PATH/", "").strip().split(" "))
+                    .expect(0);
+            live = Format.FILES;
+        }
+    }
+
+    /** Converts to the other format, with the command that earlier releases document. */
+    void convert() throws Exception {
+        String[] command = {"convert", "--set-aside", live.storage + ":zoo.cfg", live.other().storage + ":zoo.cfg"};
+        if (live == Format.FILES) {
+            copyFolder(Format.FILES.folder, FILE_BACKUP);
+        }
+        ToolRun conversion = tool(command);
+        if (conversion.exitCode() != 0 && hasSecondFormat) {
+            removeSecondFormat(conversion.text());
+            conversion = tool(command);
+        }
+        conversion.expect(0);
+        live = live.other();
+        hasSecondFormat = false;
+        member.becomes(Member.Kind.OURS);
+    }
+
+    /** Converts, tries Zookit, and returns to ZooKeeper on the backup. The converted data stays. Only for a standalone server. */
+    void rehearse() throws Exception {
+        switchToZooKeeper();
+        convert();
+        start();
+        try (Client client = member.connect()) {
+            Znodes.authenticate(client.zk());
+            Znodes.fill(client.zk(), "/rehearsal", REHEARSAL_ZNODES, 1);
+        }
+        host.stop();
+        copyFolder(FILE_BACKUP, Format.FILES.folder);
+        installZooKeeper();
+        hasSecondFormat = true;
+    }
+
+    /** Backs up ZooKeeper's files, and deletes everything else. {@link #restoreFiles} follows. */
+    void reinstall() throws Exception {
+        switchToZooKeeper();
+        copyFolder(Format.FILES.folder, FILE_BACKUP);
+        for (Path volume : host.volumes()) {
+            for (Path entry : Distribution.list(volume)) {
+                if (!entry.endsWith(FILE_BACKUP) && !entry.endsWith("myid")) {
+                    Distribution.delete(entry);
+                }
+            }
+        }
+        member.becomes(Member.Kind.OURS);
+        live = Format.MAPDB;
+        hasSecondFormat = false;
+    }
+
+    void restoreFiles() throws IOException {
+        copyFolder(FILE_BACKUP, Format.FILES.folder);
+        live = Format.FILES;
+        hasSecondFormat = true;
+    }
+
+    /** Puts ZooKeeper's files from before the last conversion beside the converted data. */
+    void restoreOutdatedFiles() throws Exception {
+        if (live == Format.FILES) {
+            convert();
+        }
+        if (Files.exists(member.data().resolve(FILE_BACKUP))) {
+            copyFolder(FILE_BACKUP, Format.FILES.folder);
+            hasSecondFormat = true;
+        }
+    }
+
+    /** Starts Zookit while the live folder has another name. Like ZooKeeper it may start empty, but never on an older copy. */
+    void renameLiveFolderAndBack() throws Exception {
+        if (hasSecondFormat) {
+            switchToZookit();
+            start();
+            host.stop();
+        }
+        member.becomes(Member.Kind.OURS);
+        moveFolder(live.folder, "renamed-2");
+        if (checkAndStart().isEmpty()) {
+            try (Client client = member.connect()) {
+                assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
+            }
+            hasSecondFormat = live == Format.FILES && Files.exists(member.data().resolve(Format.MAPDB.folder));
+        }
+        host.stop();
+        moveFolder("renamed-2", live.folder);
+    }
+
+    /** Starts the selected server. Zookit must refuse exactly if there is a second format, which is then removed. */
+    void start() throws Exception {
+        if (member.kind() == Member.Kind.APACHE) {
+            host.start();
+            assertTrue(host.awaitStartup(), "ZooKeeper starts");
+            return;
+        }
+        if (hasSecondFormat) {
+            removeSecondFormat(checkAndStart().orElseThrow(() -> new AssertionError("Zookit starts on two formats")));
+        }
+        assertEquals(Optional.empty(), checkAndStart());
+    }
+
+    /** Requires that {@code check-config} predicts the startup, and returns its output if both fail. */
+    private Optional<String> checkAndStart() throws Exception {
+        ToolRun check = tool("check-config", "zoo.cfg");
+        host.start();
+        boolean started = host.awaitStartup();
+        assertEquals(started, check.exitCode() == 0, check.text());
+        assertFalse(
+                check.text().lines().anyMatch(line -> line.contains("outdated") && line.contains(live.folder)),
+                check.text());
+        return started ? Optional.empty() : Optional.of(check.text());
+    }
+
+    private void removeSecondFormat(String refusal) throws IOException {
+        assertTrue(refusal.contains(live.other().folder), refusal);
+        moveFolder(live.other().folder, "unwanted-" + ++foldersSetAside);
+        hasSecondFormat = false;
+    }
+
+    private void copyFolder(String from, String to) throws IOException {
+        for (Path volume : host.volumes()) {
+            Distribution.copy(volume.resolve(from), vacated(volume.resolve(to)));
+        }
+    }
+
+    private void moveFolder(String from, String to) throws IOException {
+        for (Path volume : host.volumes()) {
+            Files.move(volume.resolve(from), vacated(volume.resolve(to)));
+        }
+    }
+
+    private static Path vacated(Path folder) throws IOException {
+        if (Files.exists(folder)) {
+            Distribution.delete(folder);
+        }
+        return folder;
+    }
+
+    private ToolRun tool(String... arguments) throws Exception {
+        return ToolRun.tool(member.configuration().getParent(), Map.of(), arguments);
+    }
+}

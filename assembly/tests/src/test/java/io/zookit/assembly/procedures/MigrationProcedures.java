@@ -1,0 +1,97 @@
+package io.zookit.assembly.procedures;
+
+import io.zookit.assembly.procedures.Procedure.Action;
+import io.zookit.assembly.procedures.Procedure.Option;
+import io.zookit.assembly.procedures.Procedure.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Generates procedures that switch servers, convert, rehearse, restore files and rename folders. For the reference, each step is a restart. */
+final class MigrationProcedures {
+    private static final int GENERATED_STEPS = 4;
+
+    private final Choices choices;
+    private final Layout layout;
+
+    private interface Change {
+        void applyTo(Migration migration) throws Exception;
+    }
+
+    private MigrationProcedures(Choices choices) {
+        this.choices = choices;
+        // Most procedures have a standalone server, because a leader would replace the wrong data of a member.
+        layout = Layout.of(choices.oneIn(4) ? 3 : 1, 0, choices.oneIn(2));
+    }
+
+    static Procedure generate(long seed) {
+        Choices choices = new Choices(seed);
+        Set<Option> options = choices.options();
+        options.remove(Option.STANDALONE_DISABLED);
+        return new Procedure("migration " + seed, options, new MigrationProcedures(choices).steps());
+    }
+
+    private List<Step> steps() {
+        Step first = choices.oneIn(3)
+                ? change("start Zookit", layout.ids(), Migration::switchToZookit)
+                : change("start ZooKeeper", layout.ids(), Migration::installZooKeeper);
+        List<Step> steps = new ArrayList<>();
+        steps.add(new Step(first.description() + " with " + layout, Set.of(), deployment -> {
+            deployment.configure(layout.ids(), layout);
+            first.action().applyTo(deployment);
+        }));
+        while (steps.size() <= GENERATED_STEPS) {
+            steps.add(choices.any(possibleSteps()));
+        }
+        return steps;
+    }
+
+    private List<Step> possibleSteps() {
+        List<Integer> ids = choices.oneIn(2) ? choices.shuffled(layout.ids()) : List.of(choices.any(layout.ids()));
+        List<Step> possible = new ArrayList<>(List.of(
+                change("switch to Zookit", ids, Migration::switchToZookit),
+                change("switch to the image", ids, Migration::switchToImage),
+                change("switch to ZooKeeper", ids, Migration::switchToZooKeeper),
+                change("convert", ids, Migration::convert),
+                change("restore outdated files", ids, Migration::restoreOutdatedFiles),
+                whileStopped("reinstall, start empty, restore the files", layout.ids(), this::reinstall)));
+        if (layout.ids().size() == 1) {
+            possible.add(change("rehearse", ids, Migration::rehearse));
+            possible.add(change("rename the live folder and back", ids, Migration::renameLiveFolderAndBack));
+        }
+        return possible;
+    }
+
+    private void reinstall(Deployment deployment) throws Exception {
+        forEach(deployment, layout.ids(), Migration::reinstall);
+        forEach(deployment, layout.ids(), Migration::start);
+        for (int id : layout.ids()) {
+            // A session, such as a health check's, is the first transaction.
+            deployment.host(id).member().connect().close();
+        }
+        deployment.stopAll();
+        forEach(deployment, layout.ids(), Migration::restoreFiles);
+    }
+
+    private static Step change(String description, List<Integer> ids, Change change) {
+        return whileStopped(description, ids, deployment -> forEach(deployment, ids, change));
+    }
+
+    private static Step whileStopped(String description, List<Integer> ids, Action action) {
+        return new Step(description + " on " + ids, Set.of(), deployment -> {
+            deployment.stop(ids);
+            if (deployment.isReference()) {
+                deployment.start(ids);
+            } else {
+                action.applyTo(deployment);
+                forEach(deployment, ids, Migration::start);
+            }
+        });
+    }
+
+    private static void forEach(Deployment deployment, List<Integer> ids, Change change) throws Exception {
+        for (int id : ids) {
+            change.applyTo(deployment.migration(id));
+        }
+    }
+}

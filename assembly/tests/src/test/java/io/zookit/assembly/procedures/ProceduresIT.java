@@ -1,0 +1,70 @@
+package io.zookit.assembly.procedures;
+
+import io.zookit.assembly.fixture.Member;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Compares operators' procedures with ZooKeeper. The property {@code zookit.procedures} selects a seed or a range, such as {@code 1-100}. */
+@Timeout(900)
+class ProceduresIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    @Tag("premerge")
+    void anEnsembleIsReconfiguredAndThenMovedToNewAddresses() throws Exception {
+        compare(MembershipProcedures.generate(21));
+    }
+
+    @Test
+    @Tag("premerge")
+    void aServerIsConvertedAfterARehearsal() throws Exception {
+        compare(MigrationProcedures.generate(2));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("membershipSeeds")
+    void membership(long seed) throws Exception {
+        compare(MembershipProcedures.generate(seed));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("migrationSeeds")
+    void migration(long seed) throws Exception {
+        compare(MigrationProcedures.generate(seed));
+    }
+
+    static LongStream membershipSeeds() {
+        return selectedSeedsOr(2, 4, 7, 8, 26, 30, 38, 50);
+    }
+
+    static LongStream migrationSeeds() {
+        return selectedSeedsOr(1, 3, 4);
+    }
+
+    private static LongStream selectedSeedsOr(long... defaults) {
+        String range = System.getProperty("zookit.procedures");
+        if (range == null) {
+            return LongStream.of(defaults);
+        }
+        String[] bounds = range.split("-", 2);
+        return LongStream.rangeClosed(Long.parseLong(bounds[0]), Long.parseLong(bounds[bounds.length - 1]));
+    }
+
+    private void compare(Procedure procedure) throws Exception {
+        List<Observation> reference;
+        try (Deployment apache = new Deployment(directory.resolve("apache"), Member.Kind.APACHE, procedure.options())) {
+            reference = Comparison.runReference(procedure, apache);
+        }
+        try (Deployment zookit = new Deployment(directory.resolve("zookit"), Member.Kind.OURS, procedure.options())) {
+            System.out.print(Comparison.compare(procedure, reference, zookit));
+        }
+    }
+}
