@@ -97,10 +97,12 @@ final class MemberSearch<M> {
         return candidate != null;
     }
 
-    /** Counts the timeout of the current attempt from a later time. */
-    void restartTimeout(long millis) {
+    /** Counts the timeout of the current attempt from a later time, and optionally gives the whole move as much more. */
+    void restartTimeout(long millis, boolean extendsMove) {
         if (hasCandidate()) {
-            stepDeadline = Math.max(stepDeadline, millis + move().attemptTimeoutMillis());
+            long delayMillis = Math.max(0, millis + move().attemptTimeoutMillis() - stepDeadline);
+            stepDeadline += delayMillis;
+            move().extend(extendsMove ? delayMillis : 0);
         }
     }
 

@@ -14,6 +14,9 @@ final class Move<M> {
     private static final int BACKOFF_STEP_MILLIS = 10;
     private static final int BACKOFF_MILLIS_MAX = 200;
 
+    /** Ends a move whose replay fails on every member. */
+    private static final int EXTENDED_REPLAYS_MAX = 4;
+
     private final RelayOptions options;
     private final MoveCause cause;
     private final long startMillis;
@@ -22,6 +25,7 @@ final class Move<M> {
     private long giveUpMillis;
     private int failures;
     private int timeouts;
+    private int failedReplays;
     private String lastRefusal = "";
 
     /**
@@ -97,13 +101,20 @@ final class Move<M> {
     /** Gives every member another chance after the old connection is lost. They have no reason to be cautious now. */
     void connectionLost(long now) {
         refusing.clear();
-        replayFailed(now);
+        target = null;
+        giveUpMillis = Math.max(giveUpMillis, now + options.silenceMillis());
+    }
+
+    void extend(long millis) {
+        giveUpMillis += millis;
     }
 
     /** Allows time for the other members, however long the member that accepted the session has kept it. */
     void replayFailed(long now) {
         target = null;
-        giveUpMillis = Math.max(giveUpMillis, now + options.silenceMillis());
+        if (++failedReplays <= EXTENDED_REPLAYS_MAX) {
+            giveUpMillis = Math.max(giveUpMillis, now + options.silenceMillis());
+        }
     }
 
     boolean isOver(long now) {

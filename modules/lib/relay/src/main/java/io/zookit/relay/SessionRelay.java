@@ -437,7 +437,7 @@ public final class SessionRelay<M> {
 
     /** Reports that the candidate connection was delayed by others until a time. That delay does not count toward its timeout. */
     public void candidateDelayed(long untilMillis) {
-        search.restartTimeout(untilMillis);
+        search.restartTimeout(untilMillis, sessionId() != 0);
     }
 
     /** Reports that the connection requested by {@link RelayEffects#connect} is open. */
@@ -536,9 +536,12 @@ public final class SessionRelay<M> {
         }
     }
 
-    /** Handles a response that ends the session's connection, unless the member still has the session. */
+    /** Handles a response that ends the session's connection, unless the member still has the session or may take it back. */
     private void rejected(CloseCause cause, String reason, long now) {
-        if (hasMember() && !deferred.isClosed()) {
+        boolean mayReturn = cause == CloseCause.CLOSED_BY_MEMBER
+                && move().cause() == MoveCause.REQUESTED
+                && move().hasPermanentRefusal();
+        if (mayReturn || (hasMember() && !deferred.isClosed())) {
             move().refused(search.candidate(), reason, true, now);
             attemptFailed(MoveCause.REFUSED, now);
         } else {

@@ -340,6 +340,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
         private void pass(byte[] frame) {
             RelayNotice.Kind notice = noticeKind(frame);
+            hasPlannedMove &= !relay.isMovable();
             if (untrusted && notice == null) {
                 throw GatewayScenario.violation(number, "is not trusted, but has forwarded its client");
             }

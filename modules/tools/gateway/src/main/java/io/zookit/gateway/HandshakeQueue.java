@@ -1,22 +1,33 @@
 package io.zookit.gateway;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 
 /**
  * Limits the concurrent TLS handshakes with one member. If all sessions of a failed member started theirs at once, none would finish in time. The
- * session that expires first is next. Not thread-safe; used only on the event loop.
+ * session that expires first is next.
+ *
+ * <p>The limit grows while handshakes are quick, so that a slow network does not leave the processors idle. A handshake that much later ones
+ * have overtaken no longer counts, because it is probably stuck at a frozen member behind a load balancer.
+ *
+ * <p>Not thread-safe; used only on the event loop.
  */
 final class HandshakeQueue {
-    static final int CONCURRENT_MAX = 8;
+    static final int CONCURRENT_MIN = 8;
+    static final int CONCURRENT_MAX = 64;
+
+    private static final int QUICK_MILLIS = 500;
 
     private static final int GRACE_MILLIS_MAX = 5_000;
 
     private final NavigableSet<Entry> waiting = new TreeSet<>(
             Comparator.<Entry>comparingLong(entry -> entry.expiryMillis).thenComparingLong(entry -> entry.number));
-    private int running;
+    private final List<Entry> running = new ArrayList<>();
+    private int limit = CONCURRENT_MIN;
     private long nextNumber;
     private long completedMillis;
     private long durationMillis;
@@ -28,6 +39,7 @@ final class HandshakeQueue {
         private final long expiryMillis;
         private final Runnable start;
         private final Executor loop;
+        private long startMillis;
 
         private Entry(long expiryMillis, Runnable start, Executor loop) {
             this.expiryMillis = expiryMillis;
@@ -35,17 +47,25 @@ final class HandshakeQueue {
             this.loop = loop;
         }
 
+        void started(long now) {
+            startMillis = now;
+        }
+
         /** Ends a handshake after which the member has responded. */
-        void complete(long startMillis, long now) {
+        void complete(long now) {
             durationMillis = now - startMillis;
             completedMillis = now;
+            limit = durationMillis < QUICK_MILLIS && !waiting.isEmpty()
+                    ? Math.min(CONCURRENT_MAX, limit + 1)
+                    : Math.max(CONCURRENT_MIN, limit - 1);
+            running.removeIf(other -> other.startMillis < startMillis - durationMillis);
             end();
         }
 
         /** Ends or cancels the handshake. Call once. */
         void end() {
             if (!waiting.remove(this)) {
-                running--;
+                running.remove(this);
                 loop.execute(HandshakeQueue.this::startNext);
             }
         }
@@ -64,16 +84,17 @@ final class HandshakeQueue {
     }
 
     private void startNext() {
-        Entry next = running < CONCURRENT_MAX ? waiting.pollFirst() : null;
-        if (next != null) {
-            running++;
+        while (running.size() < limit && !waiting.isEmpty()) {
+            Entry next = waiting.first();
+            waiting.remove(next);
+            running.add(next);
             next.start.run();
         }
     }
 
     /** Returns whether another handshake would have to wait. */
     boolean isFull() {
-        return running + waiting.size() >= CONCURRENT_MAX;
+        return running.size() + waiting.size() >= CONCURRENT_MIN;
     }
 
     /** Records that the member has sent something on any connection. */
@@ -86,7 +107,7 @@ final class HandshakeQueue {
      * last handshake, because repeating it on a busy machine would only add work.
      */
     long withGrace(long sinceMillis) {
-        long graceMillis = Math.min(GRACE_MILLIS_MAX, CONCURRENT_MAX * durationMillis);
+        long graceMillis = Math.min(GRACE_MILLIS_MAX, CONCURRENT_MIN * durationMillis);
         return Math.max(sinceMillis, Math.min(receivedMillis, sinceMillis + graceMillis));
     }
 

@@ -65,6 +65,9 @@ final class MemberLink implements ByteReceiver {
     private void start() {
         started = true;
         sinceMillis = gateway.nowMillis();
+        if (handshake != null) {
+            handshake.started(sinceMillis);
+        }
         SecureSockets tls = gateway.options().memberTls();
         Endpoint endpoint = member.report().endpoint();
         SSLEngine engine = tls == null ? null : tls.engine(endpoint.host(), endpoint.port());
@@ -110,7 +113,7 @@ final class MemberLink implements ByteReceiver {
     @Override
     public boolean received(ByteBuffer bytes) {
         if (handshake != null) {
-            handshake.complete(sinceMillis, gateway.nowMillis());
+            handshake.complete(gateway.nowMillis());
             handshake = null;
         }
         if (upstream != null

@@ -50,6 +50,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     /** Whether to move to another member after the client's next request. */
     private boolean leaves;
 
+    private @Nullable Member rebalanceTarget;
     private long nextRebalanceMillis;
     private int rebalanceDelayMillis = REBALANCE_DELAY_MILLIS_MIN;
 
@@ -100,7 +101,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     public void fromClient(ByteBuffer bytes) {
         long now = gateway.nowMillis();
         int start = bytes.position();
-        renewedMillis = relay.isServing() && candidate == null ? now : renewedMillis;
+
         unreadLength = -1;
         byte[] current = sharesToken ? gateway.token() : null;
         if (current != null && current != token) {
@@ -138,6 +139,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         leaves = false;
         nextRebalanceMillis = now + rebalanceDelayMillis;
         rebalanceDelayMillis = Math.min(REBALANCE_DELAY_MILLIS_MAX, 2 * rebalanceDelayMillis);
+        rebalanceTarget = target;
         relay.move(target, now);
     }
 
@@ -169,6 +171,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     public void fromMember(MemberLink from, ByteBuffer bytes) {
         long now = gateway.nowMillis();
         from.member().handshakes().memberActive(now);
+        long unansweredBytes = relay.requestBytes();
         while (from.isOpen() && bytes.hasRemaining()) {
             if (from == link && (streamedBytes > 0 || beginStreaming(bytes, now))) {
                 stream(bytes, now);
@@ -182,6 +185,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
                 relay.candidateFrame(nextFrame(bytes), now);
             }
         }
+        renewedMillis = relay.requestBytes() < unansweredBytes ? now : renewedMillis;
         if (from == link && bytes.hasRemaining()) {
             relay.memberReceiving(now);
         }
@@ -316,8 +320,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     /** A renewal that had to queue would only delay the handshake of the client's own reconnect. */
     @Override
     public void clientClosed() {
-        if (candidate == null || !candidate.isQueued()) {
-            relay.clientClosed(gateway.nowMillis());
+        if ((candidate == null || !candidate.isQueued()) && relay.clientClosed(gateway.nowMillis())) {
+            LOG.info(
+                    "The client of session 0x{} has disconnected while its member is unresponsive. Trying to renew the session through another member",
+                    sessionId());
         }
     }
 
@@ -398,7 +404,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         Member member = gateway.members()
                 .choose(number, false, eligible, gateway.nowMillis())
                 .orElse(null);
-        if (member == null || (client.isGone() && !relay.isRenewing())) {
+        if (member == null
+                || (client.isGone()
+                        && (!relay.isRenewing() || member.handshakes().isFull()))) {
             return null;
         }
         MemberLink next = new MemberLink(member, gateway, client, this);
@@ -416,7 +424,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     public void cancel(MoveCause cause) {
         MemberLink failed = Objects.requireNonNull(candidate);
         links(link, null);
-        close(failed, cause);
+        // A member that has no room for this session may have room for others.
+        boolean concernsOnlyThis = cause == MoveCause.REFUSED && failed.member() == rebalanceTarget;
+        rebalanceTarget = null;
+        close(failed, concernsOnlyThis ? MoveCause.REQUESTED : cause);
     }
 
     private void close(MemberLink ended, MoveCause cause) {
@@ -430,6 +441,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void promote() {
+        rebalanceTarget = null;
         links(candidate, null);
     }
 

@@ -1,6 +1,6 @@
 package io.zookit.gateway;
 
-import static io.zookit.gateway.HandshakeQueue.CONCURRENT_MAX;
+import static io.zookit.gateway.HandshakeQueue.CONCURRENT_MIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member with many sessions fails, and the gateway uses TLS. */
 @Tag("slow")
 class MemberFailureTest {
-    private static final int SESSIONS = 5 * CONCURRENT_MAX;
+    private static final int SESSIONS = 5 * CONCURRENT_MIN;
 
     private GatewayFixture fixture;
     private List<Session> sessions;
@@ -60,9 +60,9 @@ class MemberFailureTest {
     @Test
     void handshakesAreBoundedAndNoneIsRepeated() {
         sessions.forEach(session -> session.member().disconnect());
-        for (int round = 0; round < SESSIONS / CONCURRENT_MAX; round++) {
+        for (int round = 0; round < SESSIONS / CONCURRENT_MIN; round++) {
             fixture.pass(700);
-            assertEquals(CONCURRENT_MAX, handshakes(2).size());
+            assertEquals(CONCURRENT_MIN, handshakes(2).size());
             handshakes(2).forEach(this::complete);
         }
         assertEquals(2 * SESSIONS, fixture.links.size());
@@ -83,11 +83,13 @@ class MemberFailureTest {
     void theSessionThatExpiresFirstIsNext() {
         fixture.pass(500);
         Session idle = sessions.get(SESSIONS - 1);
-        sessions.subList(0, SESSIONS - 1).forEach(session -> session.client().write(GatewayFixture.ping()));
+        sessions.forEach(session -> session.client().write(GatewayFixture.ping()));
+        sessions.subList(0, SESSIONS - 1)
+                .forEach(session -> session.member().write(GatewayFixture.response(Xid.PING, 0)));
         sessions.forEach(session -> session.member().disconnect());
 
         complete(handshakes(2).get(0));
-        Peer next = handshakes(2).get(CONCURRENT_MAX - 1);
+        Peer next = handshakes(2).get(CONCURRENT_MIN - 1);
         complete(next);
 
         idle.client().write(GatewayFixture.ping());
@@ -98,7 +100,7 @@ class MemberFailureTest {
     void rebalancingHoldsNoRequestBehindOtherHandshakes() {
         fixture.report(2);
         sessions.forEach(session -> session.client().write(GatewayFixture.ping()));
-        assertEquals(CONCURRENT_MAX, handshakes(2).size());
+        assertEquals(CONCURRENT_MIN, handshakes(2).size());
 
         Session last = sessions.get(SESSIONS - 1);
         last.client().write(GatewayFixture.ping());
@@ -133,5 +135,24 @@ class MemberFailureTest {
         assertEquals(slow, handshakes(2));
         fixture.pass(1_500);
         assertTrue(slow.stream().allMatch(link -> link.closed));
+    }
+
+    @Test
+    void theLimitGrowsWhileOnlyTheNetworkIsSlow() {
+        sessions.forEach(session -> session.member().disconnect());
+        fixture.pass(250);
+        handshakes(2).forEach(this::complete);
+        assertEquals(2 * CONCURRENT_MIN, handshakes(2).size());
+    }
+
+    @Test
+    void handshakesThatAreStuckBehindALoadBalancerDoNotCount() {
+        sessions.forEach(session -> session.member().disconnect());
+        int stuck = CONCURRENT_MIN - 1;
+        fixture.pass(50);
+        complete(handshakes(2).get(stuck));
+        fixture.pass(25);
+        complete(handshakes(2).get(stuck));
+        assertEquals(stuck + CONCURRENT_MIN + 2, handshakes(2).size());
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.transport.netty;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -63,7 +64,14 @@ final class HandshakePool implements Executor {
 
     /** Removes a task of {@link #begin}. Returns false if it has started. */
     synchronized boolean cancel(Runnable task) {
-        return firstTasks.removeIf(first -> first.task().equals(task));
+        // The oldest clients give up first, so the search is short.
+        for (Iterator<FirstTask> queued = firstTasks.iterator(); queued.hasNext(); ) {
+            if (queued.next().task().equals(task)) {
+                queued.remove();
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Queues a task that precedes all new handshakes. */

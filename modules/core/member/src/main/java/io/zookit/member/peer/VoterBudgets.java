@@ -52,6 +52,9 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     /** Replaces a published limit that a reload has disabled. Earlier versions read it as a limit that is never reached. */
     private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 
+    /** How long the demand of a voter that is down applies. Without an end, a runaway watcher could block writes long after it has gone. */
+    private static final int ABSENT_DEMAND_MILLIS = 600_000;
+
     private final MemberContext server;
     private final long serverId;
     private final MemberAttributes attributes;
@@ -66,6 +69,11 @@ public final class VoterBudgets implements DataBudget, TimedTask {
 
     /** The amount by which the demand of each voter lowers its limit. */
     private final Map<Long, Long> withheldBytes = new HashMap<>();
+
+    /** When the demand of each disconnected voter ends. */
+    private final Map<Long, Long> demandEndMillis = new HashMap<>();
+
+    private long nextDemandEndMillis = Long.MAX_VALUE;
 
     /** The voters whose limit the data has exceeded ever since the limit was reported. */
     private final SortedSet<Long> undersized = new TreeSet<>();
@@ -144,12 +152,19 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         SortedMap<Long, Budget> before = voters;
         voters = budgets(reports, before);
         for (MemberReport member : reports) {
+            if (member.connected()) {
+                demandEndMillis.remove(member.id());
+            } else {
+                demandEndMillis.putIfAbsent(member.id(), server.clock().monotonicMillis() + ABSENT_DEMAND_MILLIS);
+            }
             if (member.connected() || !member.attributes().isEmpty()) {
                 String withheld = member.attributes().getOrDefault(WITHHELD, "");
                 withheldBytes.put(member.id(), withheld.matches("[0-9]{1,18}") ? Long.parseLong(withheld) : 0);
             }
         }
         withheldBytes.keySet().retainAll(voters.keySet());
+        demandEndMillis.keySet().retainAll(voters.keySet());
+        expireDemands(server.clock().monotonicMillis());
         undersized.removeIf(id -> !Objects.equals(before.get(id), voters.get(id)));
         unchecked.retainAll(voters.keySet());
         voters.forEach((id, budget) -> {
@@ -162,8 +177,23 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         isStored = false;
     }
 
+    private void expireDemands(long nowMillis) {
+        nextDemandEndMillis = Long.MAX_VALUE;
+        demandEndMillis.forEach((id, endMillis) -> {
+            if (nowMillis >= endMillis) {
+                withheldBytes.remove(id);
+            } else {
+                nextDemandEndMillis = Math.min(nextDemandEndMillis, endMillis);
+            }
+        });
+    }
+
     @Override
     public void run(long nowMillis) {
+        if (nowMillis >= nextDemandEndMillis) {
+            expireDemands(nowMillis);
+            enforce();
+        }
         if (!isStored && server.role().serves()) {
             isStored = true;
             stored.save(voters);

@@ -161,7 +161,7 @@ class VoterBudgetsTest {
     }
 
     @Test
-    void theClientsOfAVoterAlsoCountWhileItIsDown() {
+    void theClientsOfAVoterCountForTenMinutesAfterItFails() {
         budgets.own(heap(-1));
         budgets.demand(1_000);
         Map<String, String> crowded = attributes.own();
@@ -172,7 +172,7 @@ class VoterBudgetsTest {
         assertEquals(heap(-1).dataBytes() - 1_000, enforced());
         attributes.reported(List.of(new MemberReport(2, true, false, Map.of())));
         assertEquals(heap(-1).dataBytes() - 1_000, enforced(), "a new leader has no report of it");
-        attributes.reported(List.of(new MemberReport(2, true, true, attributes.own())));
+        budgets.run(fixture.server.clock().monotonicMillis() + 600_000);
         assertEquals(heap(-1).dataBytes(), enforced());
     }
 

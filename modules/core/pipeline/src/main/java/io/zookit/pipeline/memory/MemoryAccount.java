@@ -423,9 +423,12 @@ public final class MemoryAccount {
         return outputBytes >= outputBytesMax;
     }
 
-    /** Returns whether so little output is unread that a client may exceed its window. */
-    public boolean isOutputPlentiful() {
-        return outputBytes < outputBytesMax / 2;
+    /**
+     * Returns whether so little output is unread that a client may exceed its window. Half of the limit is open to all. A further quarter is for
+     * those that hold less than remains of it, so that one client cannot block the others.
+     */
+    public boolean isOutputPlentiful(long heldBytes) {
+        return outputBytes < outputBytesMax / 2 || heldBytes < outputBytesMax / 4 * 3 - outputBytes;
     }
 
     /** Returns whether a large response may be built now. One that exceeds the limit waits until little else is held. */

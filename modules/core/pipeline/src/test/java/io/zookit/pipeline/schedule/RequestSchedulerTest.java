@@ -417,4 +417,20 @@ class RequestSchedulerTest {
 
         assertEquals(0, queued(client));
     }
+
+    @Test
+    void aStalledClientDoesNotConfineOthersToTheWindow() {
+        create("/a", 30_000);
+        Client stalled = open();
+        Client other = open();
+        read(stalled, OpCode.GET_DATA, "/a", 200);
+        write(stalled, 1);
+        cycle();
+        read(other, OpCode.GET_DATA, "/a", 12);
+        write(other, 1);
+        cycle();
+
+        assertTrue(queued(stalled) > 100);
+        assertEquals(0, queued(other));
+    }
 }

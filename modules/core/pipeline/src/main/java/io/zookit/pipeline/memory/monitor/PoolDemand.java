@@ -56,7 +56,8 @@ public final class PoolDemand implements TimedTask {
         this.stored = stored;
         this.listener = listener;
         periodMillis = Math.max(PERIOD_MILLIS_MIN, Math.min(PERIOD_MILLIS_MAX, sessionTimeoutMillisMax));
-        previousPeakBytes = stored.bytes();
+        // A demand beyond the pool stems from a larger heap.
+        previousPeakBytes = stored.bytes() > memory.budget().poolBytes() ? 0 : stored.bytes();
         report(previousPeakBytes);
     }
 

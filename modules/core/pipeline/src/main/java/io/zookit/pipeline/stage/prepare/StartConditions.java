@@ -138,7 +138,7 @@ public final class StartConditions {
         return (queue.hasLeaderRequests()
                         || queue.authentication() != null
                         || connection.input().isPaused())
-                && memory.isOutputPlentiful()
+                && memory.isOutputPlentiful(unread.heldBytes(connection))
                 && !anyWaitsForMemory();
     }
 
