@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Page;
+import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
 import java.nio.file.Files;
@@ -35,7 +36,8 @@ class ThereAndBackIT {
     /** The conversions that the page shows, in their order: there and back. */
     private List<List<String>> conversions() throws Exception {
         Path config = Files.write(
-                directory.resolve("page.cfg"), List.of("dataDir=" + directory.resolve("data"), "clientPort=2181"));
+                directory.resolve("page.cfg"),
+                List.of("dataDir=" + directory.resolve("data"), "clientPort=" + Ports.free()));
         try (Stream<String> lines =
                 Files.lines(Page.of("docs/operate/migrating-from-apache.md").file())) {
             return lines.filter(line -> line.matches(" {4,}zkTool.sh --config \\S+ convert .*"))

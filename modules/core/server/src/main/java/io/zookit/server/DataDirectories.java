@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
+import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.Directories;
 import io.zookit.storage.RollbackMarker;
@@ -127,7 +129,10 @@ final class DataDirectories {
             return entries.filter(Files::isDirectory)
                     .filter(entry -> !(isMarked && entry.endsWith(StoredData.APACHE_FOLDER)))
                     .map(entry -> String.valueOf(entry.getFileName()))
-                    .anyMatch(name -> !name.startsWith(".") && !NO_STORAGE.contains(name));
+                    .anyMatch(name -> !name.startsWith(".")
+                            && !NO_STORAGE.contains(name)
+                            && !name.equals(DataSwap.STAGING)
+                            && !(isMarked && SetAsideDirectories.isName(name)));
         } catch (IOException unreadable) {
             throw new DataDirectoryException(directory.toAbsolutePath() + " cannot be read: " + unreadable
                     + ". Change its owner or mode, or set dataDir.");

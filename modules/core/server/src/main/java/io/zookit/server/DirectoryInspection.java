@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -51,17 +50,15 @@ final class DirectoryInspection {
     /**
      * Inspects the directories.
      *
-     * @param unopened receives the failure if the selected storage has to be compared, but cannot be opened
+     * @param isCheck whether only a check is run, beside which a server may have the storage open
      * @return the warnings, without final periods
      * @throws DataDirectoryException if they cannot be used, or the server would ignore another storage's data
      */
-    static List<String> run(Config config, PluginSource source, Consumer<StorageException> unopened) {
+    static List<String> run(Config config, PluginSource source, boolean isCheck) {
         DataSwap.requireNonePending(config);
         DataDirectories.validate(config);
         try {
-            DirectoryInspection inspection = new DirectoryInspection(config, source);
-            // The warnings advise removing other data, which is safe only beside valid data.
-            return inspection.isCurrent(unopened) ? inspection.warnings() : List.of();
+            return new DirectoryInspection(config, source).inspect(isCheck);
         } catch (IOException unreadable) {
             throw DataDirectories.unsearchable(config, unreadable);
         }
@@ -71,28 +68,45 @@ final class DirectoryInspection {
         return Plugins.loadStorage(other, source, Surroundings.ofMachine("inspection"));
     }
 
-    /** Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
-    private boolean isCurrent(Consumer<StorageException> unopened) throws IOException {
+    /** The warnings advise removing other data, so there are none unless the selected data is known to be current. */
+    private List<String> inspect(boolean isCheck) throws IOException {
         if (new SetAsideDirectories(config).interruptedRepair().isPresent()) {
-            return false;
+            return List.of();
         }
+        ConvertedSource.check(config, ownership, this::load);
         if (comparison.others().isEmpty() && !ownership.isConverted(selected)) {
-            return true;
+            return warnings();
         }
         if (ownership.exclusiveOwner().isPresent()) {
             refuseSecondStorage();
         }
         try (Storage files = load(StorageSelection.withoutWrappers(config))) {
-            if (!files.paths().isEmpty() && files.paths().stream().noneMatch(Files::exists)) {
+            // Opening a storage of an unknown layout may create or change files.
+            boolean staysClosed =
+                    isCheck && files.paths().isEmpty() && files.readOnlyView().isEmpty();
+            boolean isUnused = staysClosed
+                    ? ownership.paths(selected).isEmpty()
+                            && !ownership.storages().contains(selected)
+                    : !files.paths().isEmpty() && files.paths().stream().noneMatch(Files::exists);
+            if (isUnused) {
                 refuseStandardData();
                 refuse(comparison.newerThanEmpty(files.location()));
-                return true;
+                return List.of();
             }
-            return compare(files);
+            if (staysClosed) {
+                return notCompared("the storage " + selected + " has no read-only view");
+            }
+            return compare(files) ? warnings() : List.of();
         } catch (StorageException failure) {
-            unopened.accept(failure);
-            return false;
+            if (!isCheck) {
+                throw failure;
+            }
+            return notCompared(String.valueOf(failure.getMessage()));
         }
+    }
+
+    private static List<String> notCompared(String reason) {
+        return List.of("the storages below dataDir were not compared: " + reason);
     }
 
     /** Zxids cannot decide here, because the second storage may have any history. */
@@ -129,6 +143,7 @@ final class DirectoryInspection {
                 .collect(Collectors.joining(" and "));
     }
 
+    /** Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
     private boolean compare(Storage files) throws IOException {
         IntegrityOptions options = IntegritySettings.of(config);
         try (InspectedData data = InspectedData.unlocked(files, options)) {
@@ -170,10 +185,10 @@ final class DirectoryInspection {
     }
 
     private DataDirectoryException converted(String storage) throws IOException {
-        return new DataDirectoryException(
-                pathsOf(storage) + " has been converted to another storage, whose data is missing. Restore that data."
-                        + " To lose all writes since the conversion, set plugin.storage=" + storage
-                        + ". To start empty, move the old data out of the data directories.");
+        return new DataDirectoryException(describe(storage)
+                + " has been converted to another storage, whose data is missing. If the server has run on that copy, restore it."
+                + " If the conversion was only a trial, set plugin.storage=" + storage
+                + ". To start empty, move the old data out of the data directories.");
     }
 
     private static void refuse(List<String> newer) {
@@ -192,7 +207,7 @@ final class DirectoryInspection {
         }
         List<Path> old = ownership.withData().contains(StoredData.FILES)
                 ? ownership.paths(StoredData.FILES)
-                : new SetAsideDirectories(config).copiesOf(StoredData.APACHE_FOLDER);
+                : new SetAsideDirectories(config).apacheCopies();
         if (!old.isEmpty()) {
             warnings.add(apache + " is no longer updated, because the storage is " + selected
                     + ". A backup job that copies it does not save the current data."

@@ -42,6 +42,7 @@ final class FoldersMain {
     }
 
     private void run(String command) throws IOException {
+        // Config replaces a missing or invalid dataDir with its default.
         if (config.text("dataDir").isEmpty()
                 || !config.dataDir().equals(Path.of(config.text("dataDir").orElseThrow()))) {
             throw new StorageException("Unable to determine dataDir", null);
@@ -53,19 +54,11 @@ final class FoldersMain {
             case "log-directory" -> System.out.println(hasLogInDataDir() ? "dataDir" : "dataLogDir");
             case "restore-log" -> {
                 if (config.dataDirAutocreate() && !DataSwap.isPending(config)) {
-                    new LostLog(withStorage()).createDirectory();
+                    new LostLog(StorageResolver.resolveAnyOwner(config)).createDirectory();
                 }
             }
             default -> throw new IllegalArgumentException("unknown command " + command);
         }
-    }
-
-    /** The script does not get the server's system properties, which may name the storage. */
-    private Config withStorage() throws IOException {
-        return StorageResolver.resolve(StorageOwnership.read(config)
-                .owner()
-                .map(owner -> config.withDefaultPlugin("storage", owner))
-                .orElse(config));
     }
 
     private boolean hasData() throws IOException {
@@ -91,17 +84,19 @@ final class FoldersMain {
         if (hasLog(config.dataLogDir())) {
             return false;
         }
-        Config selected = withStorage();
+        Config selected = StorageResolver.resolveAnyOwner(config);
         String storage = StorageSelection.name(selected);
         List<Path> paths = StorageOwnership.read(config).paths(storage);
         boolean isStandard = StorageOwnership.isStandard(storage);
         if (isStandard && hasLog(config.dataDir())) {
             return true;
         }
-        // After a repair or a salvage, the log has no files yet.
-        return !paths.isEmpty()
-                && paths.stream().noneMatch(path -> config.dataLogDir().equals(path.getParent()))
-                && !new LostLog(selected).wasSeparate()
-                && (!isStandard || new StoredData(paths.get(0), 0).hasValues());
+        boolean usesLogDirectory =
+                paths.stream().anyMatch(path -> config.dataLogDir().equals(path.getParent()));
+        if (paths.isEmpty() || usesLogDirectory || new LostLog(selected).wasSeparate()) {
+            return false;
+        }
+        // After a repair or a salvage, a standard storage has values, but no log files yet.
+        return !isStandard || new StoredData(paths.get(0), 0).hasValues();
     }
 }

@@ -22,6 +22,7 @@ import io.zookit.storage.guard.GuardedStorage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -41,20 +42,27 @@ record LockedData(DirectorySite site, DataRepair repair) {
                 config,
                 server.surroundings().clock(),
                 () -> toInspect(server, options, plugins.newStorage(config, server.surroundings())));
+        // If there is a lock file, another Zookit server is reported as such first.
+        if (Files.notExists(config.dataDir().resolve(StoredData.APACHE_FOLDER).resolve("lock"))) {
+            requireNoZooKeeper(server);
+        }
         DataRepair repair = new DataRepair(toInspect(server, options, plugins.storage()), site, options);
         running.push(repair::close);
         repair.open();
         // A tool may have held the lock until now.
         DataSwap.requireNonePending(config);
-        if (!StorageSelection.isExplicit(config)
-                && StorageSelection.name(config).equals(StoredData.FILES)) {
-            server.identity().clients().or(server.identity()::secureClients).ifPresent(LockedData::requireFree);
-        }
+        requireNoZooKeeper(server);
         LOG.info("Using the data in {}", repair.storage().location());
         return new LockedData(site, repair);
     }
 
     /** Apache ZooKeeper does not lock its files, so its port is the only sign that it still uses them. */
+    private static void requireNoZooKeeper(ValidatedServer server) {
+        if (StorageSelection.name(server.config()).equals(StoredData.FILES)) {
+            server.identity().clients().or(server.identity()::secureClients).ifPresent(LockedData::requireFree);
+        }
+    }
+
     private static void requireFree(InetSocketAddress clients) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(clients);

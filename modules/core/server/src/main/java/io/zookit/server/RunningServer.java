@@ -128,9 +128,7 @@ final class RunningServer implements AutoCloseable {
 
     private LockedData inspect(ValidatedServer server) {
         Config config = server.config();
-        List<String> warnings = DirectoryInspection.run(config, server.plugins().loaded(), unopened -> {
-            throw unopened;
-        });
+        List<String> warnings = DirectoryInspection.run(config, server.plugins().loaded(), false);
         DataDirectories.create(config);
         if (config.flag("shadow.enabled")) {
             ShadowSpaceGuard space = new ShadowSpaceGuard(config, full -> onFailure.accept("The shadow", full));

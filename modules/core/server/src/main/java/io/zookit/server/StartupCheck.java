@@ -71,11 +71,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
     }
 
     private static void inspect(Config config, Plugins plugins, List<Problem> problems) {
-        List<String> warnings = DirectoryInspection.run(
-                config,
-                plugins.loaded(),
-                unopened -> problems.add(
-                        Problem.warning("the storages below dataDir were not compared: " + unopened.getMessage())));
+        List<String> warnings = DirectoryInspection.run(config, plugins.loaded(), true);
         // The archive needs no lock, but needs the keys of the codecs.
         var unused = plugins.storage().archive();
         warnings.forEach(text -> problems.add(Problem.warning(text + ".")));

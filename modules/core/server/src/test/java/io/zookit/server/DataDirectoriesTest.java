@@ -43,7 +43,7 @@ class DataDirectoriesTest {
     }
 
     @Test
-    void aStorageMayBeginWithAnEmptyFile() throws IOException {
+    void onlyTheDirectoryOfAStorageCountsAsData() throws IOException {
         Files.createFile(Files.createDirectory(volume.resolve("mapdb-1")).resolve("log.1"));
         Config config = Config.builder()
                 .dataDir(volume)
@@ -52,7 +52,7 @@ class DataDirectoriesTest {
                 .build();
         PluginSource plugins = PluginSource.services(getClass().getClassLoader());
         assertThrows(DataDirectoryException.class, () -> ZookitServer.start(config, plugins));
-        Files.move(volume.resolve("mapdb-1"), volume.resolve("memory-1"));
+        Files.move(volume.resolve("mapdb-1"), volume.resolve("backup-1"));
         ZookitServer.start(config, plugins).close();
     }
 

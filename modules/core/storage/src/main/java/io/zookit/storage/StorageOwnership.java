@@ -110,6 +110,7 @@ public final class StorageOwnership {
         if (wasExclusive || (othersWithData(name).isEmpty() && !paths(name).isEmpty())) {
             entries.put(EXCLUSIVE, name);
         } else if (before.isEmpty() && isStandard(name)) {
+            // The directory stays as an earlier release has left it.
             return;
         } else {
             entries.remove(EXCLUSIVE);

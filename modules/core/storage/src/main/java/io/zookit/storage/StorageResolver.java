@@ -37,6 +37,12 @@ public final class StorageResolver {
         }
     }
 
+    /** Like {@link #resolve}, for a caller without the server's settings. It also selects any other recorded owner. */
+    public static Config resolveAnyOwner(Config config) throws IOException {
+        Optional<String> owner = StorageOwnership.read(config).owner();
+        return owner.isPresent() ? config.withDefaultPlugin(PluginKind.STORAGE.word(), owner.get()) : resolve(config);
+    }
+
     /** Returns the standard storages that have data which no conversion has outdated. */
     public static List<String> candidates(StorageOwnership ownership) throws IOException {
         List<String> found = new ArrayList<>();

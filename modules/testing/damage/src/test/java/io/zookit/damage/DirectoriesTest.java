@@ -104,6 +104,7 @@ class DirectoriesTest {
         DirectoryImage before = server.image();
         try (ServerSocket zookeeper = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             assertThrows(TransportException.class, server.set("clientPort", zookeeper.getLocalPort())::start);
+            server.convertFrom("files").expect(3, "is in use");
         }
         before.assertUnchanged(server.dataDir);
     }
@@ -172,7 +173,7 @@ class DirectoriesTest {
         Path obstacle = Files.createDirectories(Path.of(marker + ".tmp", "obstacle"));
         server.set(KEY, FileEngine.ID).convertFrom("mapdb").expect(3, "repeat the command");
         assertRefused(server, "was interrupted");
-        server.tool("salvage", "--dry-run").expect(3, "was interrupted");
+        server.tool("salvage", "--yes").expect(3, "convert was interrupted");
         Files.delete(obstacle);
         server.convertFrom("mapdb").expect(0, "Completed");
         write(server);
@@ -274,5 +275,17 @@ class DirectoriesTest {
         assertThrows(CorruptStorageException.class, server::start);
         server.tool("salvage", "--dry-run").expect(0, "may be lost");
         before.assertUnchanged(server.dataDir);
+    }
+
+    @Test
+    void theSourceOfAConversionIsNeverHidden() throws IOException {
+        Server server = written(Layout.FILES).set(KEY, null);
+        server.convertFrom("files").expect(0, "compared");
+        rename(server, "mapdb-1", "trial");
+        assertRefused(server, "is missing");
+
+        rename(server, "trial", "mapdb-1");
+        rename(server, server.setAside().get(0).getFileName().toString(), "data.until-20200101-000000");
+        assertRefused(server, "has writes from after its conversion");
     }
 }

@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
 import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
@@ -20,7 +21,8 @@ import java.util.regex.Pattern;
 /**
  * Replaces the data of all storages in a server's directories with the data in their subdirectory {@value #STAGING}, and sets the old
  * data aside. The file {@value #JOURNAL} commits the swap. While it exists, no server or tool uses the data, and {@link #complete}
- * can be repeated. Its lines are the format, the name for the old data, the number of data directories, the time of the last write
+ * can be repeated. Its lines are the format, the command with its details,
+ * the name for the old data, the number of data directories, the time of the last write
  * to the old data, and {@code INDEX/NAME} for each old entry of a data directory.
  *
  * <p>Apache ZooKeeper and earlier releases ignore the journal. So new data is in place before another storage's is removed,
@@ -31,8 +33,8 @@ public final class DataSwap {
 
     static final String JOURNAL = "swap-journal";
     private static final String FORMAT = "zookit-swap-1";
-    private static final Pattern CONTENT = Pattern.compile(
-            FORMAT + "\n(data\\.until-[0-9-]+)\n([12])\n([0-9]{1,18})\n((?:[01]/(?!\\.\\.?\n)[^/\\\\\n]+\n)*)");
+    private static final Pattern CONTENT = Pattern.compile(FORMAT
+            + "\n([^\n]+)\n(data\\.until-[0-9-]+)\n([12])\n([0-9]{1,18})\n((?:[01]/(?!\\.\\.?\n)[^/\\\\\n]+\n)*)");
 
     private final Config config;
     private final List<Path> roots;
@@ -43,7 +45,7 @@ public final class DataSwap {
         this.roots = Directories.of(config);
     }
 
-    private record Journal(String name, long writtenMillis, List<Path> old) {}
+    private record Journal(String command, String name, long writtenMillis, List<Path> old) {}
 
     /** Returns whether a swap has been committed, but not completed. */
     public static boolean isPending(Config config) {
@@ -54,14 +56,25 @@ public final class DataSwap {
     public static void requireNonePending(Config config) {
         if (isPending(config)) {
             throw new StorageException(
-                    "zkTool.sh convert, salvage or force-quorum was interrupted while it replaced the data in "
-                            + config.dataDir() + ". No data is lost. Repeat that command to complete it",
+                    "zkTool.sh " + new DataSwap(config).pendingCommand().split(" ", 2)[0]
+                            + " was interrupted while it replaced the data in " + config.dataDir()
+                            + ". No data is lost. Repeat that command to complete it",
                     null);
         }
     }
 
+    /** Returns the text with which the pending swap was committed: the name of a command, and any details after a space. */
+    public String pendingCommand() {
+        try {
+            return read().command();
+        } catch (IOException unreadable) {
+            throw new StorageException(
+                    "cannot read " + config.dataDir().resolve(JOURNAL) + ": " + unreadable, unreadable);
+        }
+    }
+
     /** Durably decides to replace the data. Call this while the old data is locked, and the new data is complete and closed. */
-    public void commit(long nowMillis) throws IOException {
+    public void commit(String command, long nowMillis) throws IOException {
         SetAsideDirectories aside = new SetAsideDirectories(config);
         Set<Path> paths = aside.paths();
         List<Path> old = new ArrayList<>();
@@ -70,7 +83,9 @@ public final class DataSwap {
             for (Path path : Directories.list(root)) {
                 boolean isReplaced = Files.exists(staged(path)) && !path.endsWith(StorageOwnership.FILE);
                 // An unused directory stays, because it may have the rollback marker.
-                if (isReplaced ? FolderMoves.isUnused(path) && Files.isWritable(path) : !paths.contains(path)) {
+                boolean isReused = isReplaced && FolderMoves.isUnused(path) && Files.isWritable(path);
+                boolean isUnrelated = !isReplaced && !paths.contains(path);
+                if (isReused || isUnrelated) {
                     continue;
                 }
                 Optional<String> obstacle = paths.contains(path)
@@ -87,8 +102,8 @@ public final class DataSwap {
         Directories.replaceFile(
                 config.dataDir(),
                 JOURNAL,
-                FORMAT + "\n" + aside.newName(nowMillis) + "\n" + roots.size() + "\n" + writtenMillis(old) + "\n"
-                        + entries);
+                FORMAT + "\n" + command + "\n" + aside.newName(nowMillis) + "\n" + roots.size() + "\n"
+                        + writtenMillis(old) + "\n" + entries);
     }
 
     /** Completes the committed swap, and returns the new places of the old data. */
@@ -177,6 +192,10 @@ public final class DataSwap {
                 throw cannotContinue(path + " is missing", journal);
             }
         }
+        if (StorageLocks.isHeld(remaining(journal))) {
+            throw new StorageException(
+                    config.dataDir() + " is in use by a server. Stop it, and repeat the command", null);
+        }
         if (writtenMillis(remaining(journal)) > journal.writtenMillis()) {
             throw cannotContinue("a server has written to " + remaining(journal) + " since the interruption", journal);
         }
@@ -210,14 +229,15 @@ public final class DataSwap {
                             + " is malformed. Move the old data back from data.until-TIME, in place of any new data, and delete that file",
                     null);
         }
-        if (Integer.parseInt(content.group(2)) != roots.size()) {
+        if (Integer.parseInt(content.group(3)) != roots.size()) {
             throw new StorageException(
                     "the interrupted command had another dataLogDir. Repeat it with the same arguments", null);
         }
         return new Journal(
                 content.group(1),
-                Long.parseLong(content.group(3)),
-                content.group(4)
+                content.group(2),
+                Long.parseLong(content.group(4)),
+                content.group(5)
                         .lines()
                         .map(line -> roots.get(line.charAt(0) - '0').resolve(line.substring(2)))
                         .toList());

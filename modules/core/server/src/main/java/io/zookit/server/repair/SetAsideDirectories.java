@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ public final class SetAsideDirectories {
     private List<Path> parents() throws IOException {
         List<Path> parents = new ArrayList<>(Directories.of(config));
         parents.addAll(paths());
+        parents.add(config.dataDir().resolve(StoredData.APACHE_FOLDER));
         return parents;
     }
 
@@ -63,12 +65,17 @@ public final class SetAsideDirectories {
         return names;
     }
 
-    /** Returns the copies of a storage's directory that have been set aside in the data directory. */
-    public List<Path> copiesOf(String folder) throws IOException {
+    /** Returns the copies of {@code version-2} that have been set aside in the data directory, oldest first. */
+    public List<Path> apacheCopies() throws IOException {
+        Path folder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
         return names().stream()
-                .map(name -> config.dataDir().resolve(name).resolve(folder))
-                .filter(Files::isDirectory)
+                .flatMap(name -> FolderMoves.keptIn(folder, name).stream())
                 .toList();
+    }
+
+    /** Returns whether a time is later than the one in the name of a subdirectory. */
+    public static boolean isAfter(long millis, String name) {
+        return ("data" + suffix(millis)).compareTo(name) > 0;
     }
 
     /** Returns a name for the subdirectory that is not in use. */
@@ -81,7 +88,7 @@ public final class SetAsideDirectories {
         return name;
     }
 
-    static boolean isName(String name) {
+    public static boolean isName(String name) {
         return name.matches(Pattern.quote(PREFIX) + "[0-9-]+");
     }
 

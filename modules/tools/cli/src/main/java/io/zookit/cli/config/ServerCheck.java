@@ -31,15 +31,15 @@ public record ServerCheck(List<Problem> problems, List<String> joinProblems, boo
      *
      * @param mayLock whether a storage without a read-only view is opened, if no server uses it
      */
-    public static ServerCheck onThisMachine(DataLocation place, boolean mayLock, ToolContext context) {
-        StartupCheck check = StartupCheck.onThisMachine(place.config(), context.pluginSource());
+    public static ServerCheck onThisMachine(DataLocation configured, boolean mayLock, ToolContext context) {
+        StartupCheck check = StartupCheck.onThisMachine(configured.config(), context.pluginSource());
         List<Problem> problems = new ArrayList<>(check.problems());
         boolean needsRepair = false;
         if (Problem.errorsOf(problems).isEmpty()) {
+            DataLocation place = configured.resolved();
             problems.addAll(ListenAddressCheck.run(place.config()));
 
-            DataCheck.Result data =
-                    DataCheck.run(place.resolved(), mayLock && !isClientPortInUse(place.config()), context);
+            DataCheck.Result data = DataCheck.run(place, mayLock && !isClientPortInUse(place.config()), context);
             problems.addAll(data.problems());
             MembershipCheck.run(place, context).ifPresent(problems::add);
             needsRepair = data.needsRepair();
@@ -51,10 +51,15 @@ public record ServerCheck(List<Problem> problems, List<String> joinProblems, boo
      * Returns whether the client port is in use. Apache ZooKeeper does not lock its files, so the port is the only sign
      * that it is running.
      */
-    static boolean isClientPortInUse(Config config) {
+    public static boolean isClientPortInUse(Config config) {
         boolean plain = config.clientPort().isPresent();
         int port = (plain ? config.clientPort() : config.secureClientPort()).orElse(0);
         Optional<String> host = plain ? config.clientPortAddress() : config.secureClientPortAddress();
+        // The address may belong to another machine.
+        return isUnavailable(host, port) && !isUnavailable(host, 0);
+    }
+
+    private static boolean isUnavailable(Optional<String> host, int port) {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(host.map(name -> new InetSocketAddress(name, port)).orElse(new InetSocketAddress(port)));
             return false;

@@ -7,6 +7,8 @@ import io.zookit.cli.common.Progress;
 import io.zookit.cli.common.StoredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
+import io.zookit.cli.config.ServerCheck;
+import io.zookit.config.Config;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.StoredValues;
@@ -24,6 +26,7 @@ import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import io.zookit.storage.StoredExtent;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Converts data to another storage plugin. The copy is read back and compared before it replaces anything.
@@ -101,28 +105,40 @@ final class Conversion {
 
     /** Runs the conversion, or completes an interrupted one. */
     void run() throws IOException {
-        if (DataReplacement.resume(target, out)
-                && target.ownership().recordedOwner().equals(Optional.of(target.storage()))) {
+        boolean inPlace = origin.isBeside(target);
+        String sourceFiles = fingerprint();
+        // A source elsewhere may be another one, or may have been used since an interruption.
+        String command = "convert " + target.storage() + (inPlace ? "" : " " + sourceFiles);
+        if (DataReplacement.resume(target, "convert", out).equals(Optional.of(command))) {
             finish(new DataReplacement(target));
             return;
         }
-        boolean inPlace = origin.isBeside(target);
         long nowMillis = Surroundings.ofMachine("tool").clock().wallMillis();
         DataReplacement replacement = new DataReplacement(target);
         target.requireNoZooKeeper();
         if (inPlace) {
             origin.requireNoZooKeeper();
+            requireFreeClientPort();
         }
+        ConversionTarget replaced = new ConversionTarget(context, origin, target, setAside);
         try (DataLocation.Opened source = origin.readComplete(context)) {
             Console.printRepairs(source, out);
             requireLog();
-            new ConversionTarget(context, origin, target, setAside).requireReplaceable(source.storage());
+            replaced.requireReplaceable(source.storage());
             if (inPlace && !StorageOwnership.isStandard(origin.storage())) {
                 origin.claim(source.files());
             }
-            replacement.prepare(context, nowMillis, copy -> {
+            replacement.prepare(context, command, nowMillis, copy -> {
                 Sum sum = copy(source.storage(), copy);
                 sum.verify(copy, copy.snapshots().zxids().get(0));
+                // A server may have started during the copy.
+                replaced.requireReplaceable(source.storage());
+                if (inPlace
+                        && origin.storage().equals(DataLocation.APACHE_STORAGE)
+                        && !fingerprint().equals(sourceFiles)) {
+                    throw new ToolException(origin.text()
+                            + " was written during the conversion; nothing was changed. Stop its server first");
+                }
                 out.println(
                         "compared: " + sum + ", now in " + target.load(context).location());
                 out.flush();
@@ -145,6 +161,29 @@ final class Conversion {
         }
         kept.forEach(folder -> out.println("the old data is kept in " + folder));
         finish(replacement);
+    }
+
+    /** Returns a hash of the source's path, and of the names, sizes and times of its logs and snapshots. */
+    private String fingerprint() {
+        StringBuilder text =
+                new StringBuilder(origin.storage() + origin.config().dataDir().toAbsolutePath());
+        for (Path file : origin.files()) {
+            text.append(List.of(file, file.toFile().length(), file.toFile().lastModified()));
+        }
+        return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    /** Apache ZooKeeper takes no lock, and has no log open before its first write. */
+    private void requireFreeClientPort() {
+        String file = origin.text().replaceFirst("^" + DataLocation.APACHE_STORAGE + ":", "");
+        if (origin.storage().equals(DataLocation.APACHE_STORAGE)
+                && new File(file).isFile()
+                && ServerCheck.isClientPortInUse(Config.read(List.of(file), context.serverProperties()))) {
+            throw new ToolException(
+                    "the client port of " + file
+                            + " is in use; nothing was changed. Stop the server first. If that server has other data, specify files:DATADIR,DATALOGDIR");
+        }
     }
 
     /** A source without local files cannot be set aside. */

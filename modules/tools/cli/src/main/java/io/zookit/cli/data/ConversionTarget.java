@@ -16,7 +16,15 @@ import java.util.Optional;
 /** Decides whether a conversion may set the data in its target's directories aside. */
 record ConversionTarget(ToolContext context, DataLocation origin, DataLocation target, boolean setAside) {
     /** Checks each storage that has data there, other than the open source. */
-    void requireReplaceable(Storage source) throws IOException {
+    void requireReplaceable(Storage source) {
+        try {
+            checkAll(source);
+        } catch (IOException unreadable) {
+            throw new ToolException(target.text() + " cannot be read: " + unreadable);
+        }
+    }
+
+    private void checkAll(Storage source) throws IOException {
         target.interruptedRepair().ifPresent(problem -> {
             throw new ToolException(target.text() + ": " + problem);
         });

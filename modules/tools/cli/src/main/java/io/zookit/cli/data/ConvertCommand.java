@@ -67,10 +67,15 @@ public final class ConvertCommand extends ToolCommand {
             throw invalid("Missing required parameter: 'TO'");
         }
         DataLocation target = to == null ? DataLocation.parse(from, context) : DataLocation.parseTarget(to, context);
+        DataLocation origin = DataLocation.parse(from, context);
+        if (!origin.isBeside(target) && format == null) {
+            // Another server keeps the storage that it has.
+            target = target.resolved();
+        }
         if (format != null) {
             target = SnapshotConversion.withFormat(target, format);
         }
-        DataLocation origin = DataLocation.parse(from, context);
+
         if (to == null && format != null) {
             try (DataLocation.Opened source = origin.open(context)) {
                 Console.printRepairs(source, out);

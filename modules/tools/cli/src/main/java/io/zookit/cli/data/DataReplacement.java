@@ -10,9 +10,11 @@ import io.zookit.storage.Directories;
 import io.zookit.storage.StorageOwnership;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The steps of a command that replaces a server's data through a {@link DataSwap}. New files get the owner of their directory. */
@@ -27,21 +29,29 @@ final class DataReplacement {
         this.created = CreatedFiles.since(place.directories());
     }
 
-    /** Completes the swap of an interrupted command, and returns whether there was one. */
-    static boolean resume(DataLocation place, PrintWriter out) {
+    /**
+     * Completes the swap of an interrupted run of a command, and fails on that of another command.
+     *
+     * @return what that run has passed to {@link #prepare}, if there was one
+     */
+    static Optional<String> resume(DataLocation place, String name, PrintWriter out) {
         if (!DataSwap.isPending(place.config())) {
-            return false;
+            return Optional.empty();
+        }
+        String command = new DataSwap(place.config()).pendingCommand();
+        if (!(command + " ").startsWith(name + " ")) {
+            DataSwap.requireNonePending(place.config());
         }
         place.requireNoZooKeeper();
         new DataReplacement(place).complete().forEach(folder -> out.println("The old data is kept in " + folder + "."));
         out.println("Completed the interrupted replacement of the data in "
                 + place.config().dataDir() + ".");
         out.flush();
-        return true;
+        return Optional.of(command);
     }
 
     /** Writes the new data beside the old, and commits the swap. Call this while the old data is locked. A failure changes nothing. */
-    void prepare(ToolContext context, long nowMillis, Consumer<Storage> writer) {
+    void prepare(ToolContext context, String command, long nowMillis, Consumer<Storage> writer) {
         DataSwap.requireNonePending(place.config());
         try {
             swap.discard();
@@ -50,7 +60,7 @@ final class DataReplacement {
             try {
                 write(staging, context, writer);
                 staged.giveToOwners();
-                swap.commit(nowMillis);
+                swap.commit(command, nowMillis);
             } finally {
                 if (!DataSwap.isPending(place.config())) {
                     swap.discard();
@@ -58,7 +68,11 @@ final class DataReplacement {
                 }
             }
         } catch (IOException failure) {
-            throw failed(failure, "");
+            throw failed(
+                    failure,
+                    failure instanceof AccessDeniedException
+                            ? ". Run the command as a user who can write to dataDir and dataLogDir"
+                            : "");
         }
     }
 

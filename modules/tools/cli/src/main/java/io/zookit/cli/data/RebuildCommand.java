@@ -61,7 +61,9 @@ abstract class RebuildCommand extends ToolCommand {
 
     /** Completes an earlier run that was interrupted after its confirmation, and returns whether there was one. */
     final boolean resume(DataLocation place) {
-        return !dryRun && DataReplacement.resume(place, out());
+        return !dryRun
+                && DataReplacement.resume(place, commandLine().getCommandName(), out())
+                        .isPresent();
     }
 
     /** Returns the epoch of the new data. */
@@ -131,7 +133,11 @@ abstract class RebuildCommand extends ToolCommand {
         data.whileUnchanged(
                 place,
                 context(),
-                () -> replacement.prepare(context(), nowMillis, fresh -> write(fresh, data, zxid, values, margins)));
+                () -> replacement.prepare(
+                        context(),
+                        commandLine().getCommandName(),
+                        nowMillis,
+                        fresh -> write(fresh, data, zxid, values, margins)));
         replacement.complete().forEach(folder -> out().println("The old data is kept in " + folder + "."));
     }
 
