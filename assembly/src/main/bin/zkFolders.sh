@@ -20,4 +20,4 @@ ZOOBINDIR="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 exec "$JAVA" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xlog:disable \
   -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
-  --module-path "$ZOOLIBDIR" --add-modules ALL-DEFAULT -m io.zookit.server/io.zookit.server.FoldersMain "$ZOOPLUGINDIR" "$@"
+  --module-path "${ZOOLIBDIR:?}" --add-modules ALL-DEFAULT -m io.zookit.server/io.zookit.server.FoldersMain "$ZOOPLUGINDIR" "$@"

@@ -74,7 +74,7 @@ class InterruptedConversionIT {
             assertNotEquals(Optional.of(false), zooKeeperHasTheZnode(home), renames.get(step - 1));
             ToolRun.tool(home, QUICK, "convert", from + ":data,log", to + ":data,log")
                     .expect(0);
-            ToolRun.tool(home, QUICK, "dump", "data,log").expect(0, "/kept");
+            ToolRun.tool(home, QUICK, "verify", "data,log").expect(0, "5 znodes");
             assertEquals(to.equals("files") ? Optional.of(true) : Optional.empty(), zooKeeperHasTheZnode(home));
         }
     }

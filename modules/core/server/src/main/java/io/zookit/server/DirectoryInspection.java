@@ -122,7 +122,7 @@ final class DirectoryInspection {
                 text.append("; ").append(describe(other));
             }
             throw new DataDirectoryException(
-                    text + ". Each may have writes that the other lacks; see zkTool.sh dump STORAGE:PATH/zoo.cfg."
+                    text + ". Each may have writes that the other lacks; see zkTool.sh summary STORAGE:PATH/zoo.cfg."
                             + " Keep one, and move the directories of the other out of dataDir and dataLogDir.");
         }
     }

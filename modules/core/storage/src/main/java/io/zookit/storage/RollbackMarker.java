@@ -2,6 +2,7 @@ package io.zookit.storage;
 
 import io.zookit.config.Config;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,6 +18,11 @@ public final class RollbackMarker {
 
     /** ZooKeeper skips a snapshot unless it ends with the serialized path of the root. */
     private static final String SNAPSHOT_END = "\0\0\0\1/";
+
+    private static final String CONTENT =
+            "The data of this server is in a format of Zookit, which ../storage-owner names.\n"
+                    + "This file keeps Apache ZooKeeper from starting without it. To return to ZooKeeper, run:\n\n"
+                    + "    zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg\n\n" + SNAPSHOT_END;
 
     private RollbackMarker() {}
 
@@ -40,17 +46,14 @@ public final class RollbackMarker {
         }
     }
 
-    /** Durably writes the marker, unless it exists, or a file named {@code version-2} already has its effect. */
+    /** Durably writes the marker, unless it is intact, or a file named {@code version-2} already has its effect. */
     public static void write(Path dataDir) throws IOException {
         Path folder = dataDir.resolve(StoredData.APACHE_FOLDER);
-        if (!Files.exists(in(dataDir)) && !Files.isRegularFile(folder)) {
+        boolean isIntact = Files.exists(in(dataDir))
+                && Files.readString(in(dataDir), StandardCharsets.ISO_8859_1).equals(CONTENT);
+        if (!isIntact && !Files.isRegularFile(folder)) {
             Directories.create(folder);
-            Directories.replaceFile(
-                    folder,
-                    NAME,
-                    "The data of this server is in a format of Zookit, which ../storage-owner names.\n"
-                            + "This file keeps Apache ZooKeeper from starting without it. To return to ZooKeeper, run:\n\n"
-                            + "    zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg\n\n" + SNAPSHOT_END);
+            Directories.replaceFile(folder, NAME, CONTENT);
         }
     }
 }

@@ -60,7 +60,9 @@ public final class StorageOwnership {
                     ownership.entries.put(entry[0].strip(), entry[1].strip());
                 }
             }
-            if (ownership.entries.getOrDefault(OWNER, "").isEmpty()) {
+            if (ownership.isDamagedButRedundant()) {
+                ownership.entries.clear();
+            } else if (ownership.entries.getOrDefault(OWNER, "").isEmpty()) {
                 throw new IOException(ownership.file
                         + " names no owner. Add the line owner=STORAGE for the storage with the current data");
             }
@@ -81,6 +83,14 @@ public final class StorageOwnership {
     public static StorageOwnership read(Config config) throws IOException {
         List<Path> directories = Directories.of(config);
         return read(directories.get(0), directories.get(directories.size() - 1));
+    }
+
+    /** The data of a standard storage needs no record, so a damaged one must not stop its server. The next startup rewrites it. */
+    private boolean isDamagedButRedundant() throws IOException {
+        String owner = entries.getOrDefault(OWNER, "");
+        // The server records any other owner together with its paths.
+        boolean isDamaged = owner.isEmpty() || (!isStandard(owner) && entries.containsKey(EXCLUSIVE));
+        return isDamaged && storages().isEmpty() && withData().size() == 1;
     }
 
     /** Durably records the selected storage as the owner. Call this while the storage is open. */

@@ -288,4 +288,17 @@ class DirectoriesTest {
         rename(server, server.setAside().get(0).getFileName().toString(), "data.until-20200101-000000");
         assertRefused(server, "has writes from after its conversion");
     }
+
+    @Test
+    void aDamagedRecordOrMarkerIsRewritten() throws IOException {
+        Server server = written(Layout.RECORDS).set(KEY, null);
+        for (String damaged : List.of("", "exclusive=mapdb\nowner=map")) {
+            Files.writeString(server.dataDir.resolve(StorageOwnership.FILE), damaged);
+            Files.writeString(RollbackMarker.in(server.dataDir), damaged);
+            write(server);
+            assertEquals(
+                    Optional.of("mapdb"), StorageOwnership.read(server.config()).exclusiveOwner());
+            assertThrows(IOException.class, () -> readByZooKeeper(server));
+        }
+    }
 }
