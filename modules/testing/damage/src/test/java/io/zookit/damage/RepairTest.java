@@ -194,10 +194,7 @@ class RepairTest {
     @Test
     void resyncKeepsAMembershipThatTheConfigurationLacks() throws IOException {
         try (Ensemble ensemble = filled(Layout.ENCRYPTED, 3)) {
-            Server member = ensemble.server(1)
-                    .set("server.2", null)
-                    .set("server.3", null)
-                    .set("repair.auto", false);
+            Server member = withOutdatedLines(ensemble.server(1)).set("repair.auto", false);
             damage(member);
             ensemble.start(2, 3);
             member.start().awaitStatus("repair_obstacle=repair.auto");
@@ -214,7 +211,7 @@ class RepairTest {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3);
                 Ensemble unrelated = new Ensemble(directory.resolve("unrelated"), Layout.RECORDS, 1)) {
             unrelated.start(1);
-            Server member = ensemble.server(1).set("server.2", null).set("server.3", null);
+            Server member = withOutdatedLines(ensemble.server(1));
             ToolRun.withServers(unrelated.addresses(), "resync", member.configFile())
                     .expect(1, "no member in common");
             assertEquals(List.of(), member.setAside());
@@ -238,7 +235,7 @@ class RepairTest {
     @Test
     void secondCopyReplacesADeletedMembership() throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
-            Server member = ensemble.server(1).set("server.2", null).set("server.3", null);
+            Server member = withOutdatedLines(ensemble.server(1));
             Files.delete(member.dataDir.resolve("mapdb-1/value.membership"));
             ensemble.start(2, 3);
             assertEquals(Role.FOLLOWING, member.start().awaitServing().role());
@@ -248,7 +245,7 @@ class RepairTest {
     @Test
     void repairThatIsInterruptedBetweenTwoVolumesIsResumed() throws IOException {
         try (Ensemble ensemble = filled(Layout.BLOCKS, 3)) {
-            Server member = ensemble.server(1).set("server.2", null).set("server.3", null);
+            Server member = withOutdatedLines(ensemble.server(1));
             long epoch = new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch();
             DirectorySite crashing = new DirectorySite(member.config(), ServerClock.system(), () -> {
                 throw new CancellationException();
@@ -449,5 +446,18 @@ class RepairTest {
             server.stop();
             znodes.assertComplete(server.start());
         }
+    }
+
+    /** Gives server 1 the dynamic file of a time when it was the only member. Lines without a version would be an edit. */
+    private Server withOutdatedLines(Server first) throws IOException {
+        List<String> own = first.config().entries().stream()
+                .filter(entry -> entry.key().equals("server.1"))
+                .map(entry -> "server.1=" + entry.value())
+                .toList();
+        Path dynamic = Files.write(directory.resolve("zoo.cfg.dynamic.1"), own);
+        return first.set("server.1", null)
+                .set("server.2", null)
+                .set("server.3", null)
+                .set("dynamicConfigFile", dynamic);
     }
 }

@@ -101,7 +101,9 @@ final class Server implements AutoCloseable {
     }
 
     Config config() {
-        return Config.of(settings);
+        return settings.containsKey("dynamicConfigFile")
+                ? Config.read(List.of(configFile().toString()), Map.of())
+                : Config.of(settings);
     }
 
     /** Returns an unopened storage on this server's files. */

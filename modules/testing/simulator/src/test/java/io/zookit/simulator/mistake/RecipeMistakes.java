@@ -26,7 +26,7 @@ public final class RecipeMistakes {
             List.of(
                     edit("Claim", "marker = path + \"-\"", "marker = \"/recipes/claim-\""),
                     edit("Claim", "delete(marker, path, item)", "delete(path, item)"),
-                    edit("Claim", "failure.path().equals(marker)", "failure.path().equals(path)"),
+                    edit("Claim", "|| failure.path().equals(marker)", "|| failure.path().equals(path)"),
                     edit("WorkQueue", "unresolved != null || !ended.get()", "claim != null")),
             Mutant.RETRIES_WITHOUT_LIMIT,
             List.of(edit("RetryLimit", "++attempts < ATTEMPTS_MAX", "++attempts > 0")),
