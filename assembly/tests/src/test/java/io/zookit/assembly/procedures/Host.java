@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What an operator does to the files and the process of one server. */
 final class Host {
@@ -45,6 +47,12 @@ final class Host {
     /** Sets the content of the next generated {@code zoo.cfg}. */
     void setTemplate(Layout next) {
         layout = next;
+    }
+
+    /** Returns the host of each voter in the template. */
+    Map<Integer, String> configuredVoters() {
+        return layout.voters().stream()
+                .collect(Collectors.toMap(id -> id, id -> layout.line(id).host()));
     }
 
     void generateConfiguration() throws IOException {

@@ -13,6 +13,18 @@ enum KnownDifference {
         }
     },
 
+    ROLLING_EDIT_APPLIES_AT_THE_NEXT_FULL_RESTART {
+        @Override
+        boolean explains(Observation reference, Observation actual, Deployment deployment) {
+            return actual.healthy()
+                    && reference.voters().equals(deployment.previousVoters())
+                    && !actual.voters().equals(reference.voters())
+                    && actual.leaders().stream()
+                            .allMatch(
+                                    id -> deployment.host(id).configuredVoters().equals(actual.voters()));
+        }
+    },
+
     EDIT_NEEDS_THE_OLD_QUORUM {
         @Override
         boolean explains(Observation reference, Observation actual, Deployment deployment) {

@@ -30,6 +30,7 @@ final class MembershipProcedures {
 
     private List<Integer> backedUp = List.of();
     private boolean writeProtected;
+    private boolean followsRollingEdit;
 
     private MembershipProcedures(Choices choices) {
         this.choices = choices;
@@ -135,6 +136,7 @@ final class MembershipProcedures {
         Layout previous = running;
         configured = next;
         running = next;
+        followsRollingEdit = false;
         if (choices.oneIn(3)) {
             SortedSet<Integer> removed = new TreeSet<>(previous.ids());
             next.ids().forEach(removed::remove);
@@ -148,6 +150,7 @@ final class MembershipProcedures {
                 }
                 deployment.stop(removed);
             });
+            followsRollingEdit = next.reconfigEnabled();
         } else {
             backedUp = previous.ids();
             whileAllAreStopped(purpose + ": " + next, deployment -> {
@@ -277,6 +280,9 @@ final class MembershipProcedures {
         Set<KnownDifference> differences = EnumSet.noneOf(KnownDifference.class);
         if (configured.reconfigEnabled()) {
             differences.add(KnownDifference.EDIT_NEEDS_THE_OLD_QUORUM);
+        }
+        if (followsRollingEdit) {
+            differences.add(KnownDifference.ROLLING_EDIT_APPLIES_AT_THE_NEXT_FULL_RESTART);
         }
         if (beforeReconfigurations.contains(configured)) {
             differences.add(KnownDifference.OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION);
