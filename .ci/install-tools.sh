@@ -9,7 +9,7 @@ fi
 packages=()
 command -v chromium chromium-browser google-chrome > /dev/null || packages+=(chromium)
 echo '#include <stdio.h>' | cc -E - > /dev/null 2>&1 || packages+=(gcc libc6-dev)
-for program_and_package in ip:iproute2 npx:npm openssl:openssl rclone:rclone script:bsdutils setpriv:util-linux shellcheck:shellcheck; do
+for program_and_package in ip:iproute2 npx:npm openssl:openssl rclone:rclone script:bsdutils setpriv:util-linux shellcheck:shellcheck strace:strace; do
   command -v "${program_and_package%:*}" > /dev/null || packages+=("${program_and_package#*:}")
 done
 if [ "${#packages[@]}" -gt 0 ]; then
