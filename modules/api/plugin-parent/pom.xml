@@ -216,6 +216,26 @@
                 </repository>
             </repositories>
         </profile>
+        <!-- Lets mvn spotless:apply resolve its prefix in Zookit's own source tree. -->
+        <profile>
+            <id>source-tree</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/../plugin-parent/pom.xml</exists>
+                </file>
+            </activation>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>com.diffplug.spotless</groupId>
+                            <artifactId>spotless-maven-plugin</artifactId>
+                            <version>2.46.1</version>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
+        </profile>
         <!-- Publishes this POM with Zookit's other artifacts. Plugins inherit none of it. -->
         <profile>
             <id>publish</id>
