@@ -478,10 +478,18 @@ class ConfigTest {
     void anUnknownKeyForAStoreIsAnErrorOnlyWithTls() {
         for (String key :
                 List.of("ssl.server.truststore.location", "ssl.clients.keyStore.location", "ssl.trust_store")) {
-            for (String tls : List.of("secureClientPort=2281", "client.portUnification=true", "sslQuorum=true", "admin.forceHttps=true", "metricsProvider.httpsPort=7001")) {
-assertEquals(1, Problem.errorsOf(unused(key + "=/ca.pem\n" + tls)).size(), tls);
-}
-assertEquals(Problem.Severity.WARNING, unused(key + "=/ca.pem\nsslQuorum=false").get(0).severity());
+            for (String tls : List.of(
+                    "secureClientPort=2281",
+                    "client.portUnification=true",
+                    "sslQuorum=true",
+                    "admin.forceHttps=true",
+                    "metricsProvider.httpsPort=7001")) {
+                assertEquals(
+                        1, Problem.errorsOf(unused(key + "=/ca.pem\n" + tls)).size(), tls);
+            }
+            assertEquals(
+                    Problem.Severity.WARNING,
+                    unused(key + "=/ca.pem\nsslQuorum=false").get(0).severity());
         }
         assertEquals(
                 List.of(),
@@ -500,8 +508,11 @@ assertEquals(Problem.Severity.WARNING, unused(key + "=/ca.pem\nsslQuorum=false")
         assertFalse(parse(lines.formatted(259)).problems().toString().contains("lowest byte"));
     }
 
-@Test
-void aKeyWhoseOmissionWouldDeleteZnodesIsAnError() {
-assertEquals(1, Problem.errorsOf(unused("extendedTypesEnabled=true\nemulate353TTLNodes=true")).size());
-}
+    @Test
+    void aKeyWhoseOmissionWouldDeleteZnodesIsAnError() {
+        assertEquals(
+                1,
+                Problem.errorsOf(unused("extendedTypesEnabled=true\nemulate353TTLNodes=true"))
+                        .size());
+    }
 }

@@ -121,7 +121,7 @@ public record MembershipText(
 
     /** Returns whether another membership has the same voters, groups and weights, whatever their addresses. */
     public boolean hasSameQuorumAs(MembershipText other) {
-        return groups.isEmpty() && other.groups.isEmpty()
+        return (groups.isEmpty() && other.groups.isEmpty())
                 ? voters().equals(other.voters())
                 : quorum().equals(other.quorum());
     }
