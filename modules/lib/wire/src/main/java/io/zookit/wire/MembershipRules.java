@@ -87,7 +87,7 @@ public final class MembershipRules {
         }
         // Releases up to 1.1.0 stored no hash, and an upgrade must not undo their reconfigurations.
         ServerLine own = lines.servers().get(serverId);
-        return own == null || isWildcard(own) || !stored.servers().containsKey(serverId)
+        return (own == null || isWildcard(own) || !stored.servers().containsKey(serverId))
                 ? keepsAnyAddress(lines, stored)
                 : keepsAddress(own, stored);
     }

@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(ZabConsensus.class);
 
-    private final PluginContext context;
     private final EnsembleSettings settings;
     private final PeerThreads threads;
     private final PeerThreads loopThread;
@@ -38,7 +37,6 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
 
     ZabConsensus(PluginContext context, EnsembleSettings settings, PeerSockets sockets) {
         super(settings.member());
-        this.context = context;
         this.settings = settings;
         this.threads = new PeerThreads(context::threads);
         this.loopThread = new PeerThreads(context::threads);

@@ -52,7 +52,7 @@ public final class StoredDataView {
     /**
      * Reads all data, to detect corruption in parts that have not been accessed.
      *
-     * @param configured the membership in the configuration
+     * @param settings the server's configuration
      */
     public void readAll(MemberSettings settings) {
         members(settings);
@@ -121,7 +121,7 @@ public final class StoredDataView {
     /**
      * Returns the membership that a server would use.
      *
-     * @param configured the membership in the configuration
+     * @param settings the server's configuration
      */
     public StoredMembership.Startup members(MemberSettings settings) {
         return new StoredMembership(storage, settings).start();
