@@ -61,7 +61,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Builds the components of an ensemble member on a {@link PipelineCore}, each after those that it calls. */
-public final class Member implements Replication, AutoCloseable {
+public final class Member implements Replication {
     public final MemberRole role;
     public final EnsembleConsensus consensus;
     public final MemberAttributes attributes;
@@ -123,7 +123,7 @@ public final class Member implements Replication, AutoCloseable {
         sharedSettings = new SharedSettings(options.sharedSettings(), attributes);
         extensions = new ExtensionSupport(core::newExtensions, role, attributes, authorization);
         configNode = new ConfigNodeUpdater(server.state(), core.proposals, server.clock());
-        bookkeeping = new BackgroundTasks(parts.workers(), "bookkeeping");
+        bookkeeping = core.bookkeeping;
         voters = new VoterBudgets(
                 server,
                 serverId,
@@ -294,11 +294,5 @@ public final class Member implements Replication, AutoCloseable {
     @Override
     public void cycleEnded() {
         consensus.roundEnded();
-    }
-
-    /** Waits for the task that is writing to the storage, and starts no further one. Call after the pipeline is closed. */
-    @Override
-    public void close() {
-        bookkeeping.close();
     }
 }

@@ -259,8 +259,7 @@ public final class Node implements AutoCloseable {
     /** Stops all components. Unacknowledged writes may be lost. The transport must already be closed. Idempotent. */
     @Override
     public void close() {
-        try (operators;
-                member) {
+        try (operators) {
             pipeline.close();
         }
     }

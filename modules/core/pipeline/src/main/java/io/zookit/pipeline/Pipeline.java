@@ -27,7 +27,6 @@ import io.zookit.pipeline.stage.prepare.RequestRouter;
 import io.zookit.pipeline.stage.prepare.StartConditions;
 import io.zookit.pipeline.stage.prepare.WriteAuthorization;
 import io.zookit.pipeline.state.ServerContext;
-import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.CycleTimer;
 import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.TimedTask;
@@ -42,7 +41,6 @@ public final class Pipeline implements AutoCloseable {
     private final AcceptStage accept;
     private final AdmissionControl admission;
     private final CycleTimer timer;
-    private final BackgroundTasks demandWriter;
 
     /**
      * Builds the stages without starting them.
@@ -59,7 +57,6 @@ public final class Pipeline implements AutoCloseable {
             List<TimedTask> moreTimers) {
         this.core = core;
         this.replication = replication;
-        this.demandWriter = new BackgroundTasks(core.parts.workers(), "bookkeeping");
         ServerContext server = core.server;
         PipelineOptions options = core.options;
         replication.dataBudget().own(options.limits().sizes().heap());
@@ -157,7 +154,7 @@ public final class Pipeline implements AutoCloseable {
                 now -> core.authenticate.nextDeadlineMillis()));
         timers.addAll(more);
         timers.add(core.heap);
-        StoredDemand stored = new StoredDemand(core.parts.storage().values(), demandWriter::add);
+        StoredDemand stored = new StoredDemand(core.parts.storage().values(), core.bookkeeping::add);
         timers.add(new PoolDemand(server, core.memory, stored, core.options.sessionTimeoutMillisMax(), bytes -> {
             core.heap.demand(bytes);
             replication.dataBudget().demand(bytes);
@@ -213,6 +210,6 @@ public final class Pipeline implements AutoCloseable {
         core.log.close();
         core.snapshots.close();
         core.diskSpace.close();
-        demandWriter.close();
+        core.bookkeeping.close();
     }
 }

@@ -44,6 +44,7 @@ import io.zookit.pipeline.stage.reply.ResponseRecorder;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.CycleClock;
 import io.zookit.pipeline.thread.StateExecutor;
 import io.zookit.pipeline.thread.StateTaskQueue;
@@ -73,6 +74,9 @@ public final class PipelineCore {
     public final StateTaskQueue tasks;
     public final CycleClock cycleClock = new CycleClock();
     public final RunQueue runQueue = new RunQueue();
+
+    /** Runs small writes to the storage, which must not block the state thread. */
+    public final BackgroundTasks bookkeeping;
 
     // Limits.
     public final LimitViolations violations;
@@ -129,6 +133,7 @@ public final class PipelineCore {
         Limits limits = options.limits();
         executor = new StateExecutor(this::runCycle, parts.transport());
         tasks = new StateTaskQueue(executor::schedule);
+        bookkeeping = new BackgroundTasks(parts.workers(), "bookkeeping");
 
         violations = new LimitViolations(parts.clock());
         dataLimit = new DataLimit(violations);
