@@ -23,6 +23,7 @@
  *   <li>A member accepts the session from an unresponsive one, and then denies its credentials. An expired token is not
  *       denied: it only grants no identity.
  *   <li>A member accepts the session and then cannot restore it, and neither can any other, including the previous one.
+ *       For example, writes replace more than a quarter of the history while the replay crosses a slow link.
  *   <li>The only address leads a move back to the same member, and that move does not complete in time.
  *   <li>Disks are so slow that a move and one write take two thirds of the timeout, and the client sends no ping.
  *   <li>While a move waits for slow disks, the client exceeds the gateway's limit for a response or for watches.

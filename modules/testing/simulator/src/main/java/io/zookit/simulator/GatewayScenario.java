@@ -3,7 +3,9 @@ package io.zookit.simulator;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.Connection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ final class GatewayScenario {
 
     private final Map<Long, Long> latestOpenedMicros = new HashMap<>();
     private final Map<Long, SimulatedServer> destinations = new HashMap<>();
+    private final Set<Long> evictedHistories = new HashSet<>();
     private int connections;
 
     static boolean isPartOf(SimulationOptions options) {
@@ -86,6 +89,15 @@ final class GatewayScenario {
 
     boolean hasMoved(long sessionId) {
         return destinations.containsKey(sessionId);
+    }
+
+    /** Records that a member has evicted, during the replay, history that a session's move needed. */
+    void historyEvicted(long sessionId) {
+        evictedHistories.add(sessionId);
+    }
+
+    boolean wasHistoryEvicted(long sessionId) {
+        return evictedHistories.contains(sessionId);
     }
 
     static Violation violation(int client, String what) {

@@ -277,6 +277,12 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
                 : null;
     }
 
+    /** Returns whether a notice ends a replay whose history the member still had when it accepted the move. */
+    private static boolean reportsEvictedHistory(byte[] notice) {
+        ByteBuffer payload = ByteBuffer.wrap(notice).position(Integer.BYTES);
+        return RelayNotice.read(new JuteReader(payload)).reason().startsWith("the member no longer has");
+    }
+
     private static void takeFrames(ByteBuffer bytes, Consumer<byte[]> consumer) {
         while (bytes.remaining() >= Integer.BYTES
                 && bytes.remaining() - Integer.BYTES >= bytes.getInt(bytes.position())) {
@@ -347,6 +353,9 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
             if (member == this) {
                 boolean mayIgnore = candidate != null || isLeaving || (hasPlannedMove && !relay.isServing());
                 isLeaving |= notice == RelayNotice.Kind.LEAVE;
+                if (notice == RelayNotice.Kind.LEAVE && reportsEvictedHistory(frame)) {
+                    world.gateways.historyEvicted(relay.sessionId());
+                }
                 mayEndSession |= notice == RelayNotice.Kind.CLOSE || (notice == null && closesSession);
                 relay.memberFrame(frame, now());
                 if (notice == RelayNotice.Kind.CLOSE && !mayIgnore && !closed) {

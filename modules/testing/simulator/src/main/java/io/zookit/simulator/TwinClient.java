@@ -258,6 +258,10 @@ final class TwinClient {
         return world.gateways.hasMoved(sessionId);
     }
 
+    boolean wasHistoryEvicted() {
+        return world.gateways.wasHistoryEvicted(sessionId);
+    }
+
     boolean hasLostConnection() {
         return lostConnection;
     }

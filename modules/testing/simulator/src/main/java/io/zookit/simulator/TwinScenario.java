@@ -197,7 +197,9 @@ final class TwinScenario {
                     : (outageOf(world.options) == Outage.SLOW_DISKS
                             && (relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX)
                                     || pairs.stream().map(Twins::direct).anyMatch(relayed::wasDisconnectedWith)));
-            require(byChance, relayed, "has lost its connection, unlike its twin");
+            // The history is bounded, so writes can use up its margin while a replay crosses a slow link.
+            boolean replayTooSlow = outageOf(world.options) == Outage.SLOW_CLIENT_LINKS && relayed.wasHistoryEvicted();
+            require(byChance || replayTooSlow, relayed, "has lost its connection, unlike its twin");
             count("only gateway disconnected", true);
         }
     }
