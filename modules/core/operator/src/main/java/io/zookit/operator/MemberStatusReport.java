@@ -30,6 +30,7 @@ final class MemberStatusReport {
                 .set(Field.STATE, (facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS).text())
                 .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
                 .set(Field.RELAY, facts.acceptsRelays() ? "true" : null)
+                .set(Field.RELAY_WATCH_CHECK, facts.acceptsRelays() ? "true" : null)
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
                 .set(Field.COMMIT, facts.core().options.machine().commit())
                 .set(Field.STORAGE, facts.core().options.machine().storage())

@@ -225,6 +225,10 @@ final class ConnectionState {
         return new RelayConnect.Move(cursor, attempt, moveFlags, hasWatches, requests.hasWrites(), watches.totals());
     }
 
+    boolean hasWatches() {
+        return !watches.isEmpty();
+    }
+
     /** Sends the credentials, the watches and the requests in flight to a new member. */
     void replay(Consumer<byte[]> member) {
         received = 0;

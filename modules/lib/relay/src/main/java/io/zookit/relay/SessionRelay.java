@@ -670,6 +670,16 @@ public final class SessionRelay<M> {
         return phase == Phase.SERVING && !search.isActive() && stream.state().obstacle() == null;
     }
 
+    /** Returns whether the session is leaving a member that still serves it, because of {@link #move(long)}. */
+    public boolean isMovingVoluntarily() {
+        return isServing() && search.hasMove() && move().cause() == MoveCause.REQUESTED;
+    }
+
+    /** Returns whether a move would have to restore watches. */
+    public boolean hasWatches() {
+        return stream.state().hasWatches();
+    }
+
     /** Returns whether the failure of the member would disconnect the client. */
     public boolean isBoundToMember() {
         return phase == Phase.SERVING && stream.state().obstacle() != null;

@@ -51,6 +51,8 @@ public final class MemberStatus {
         DRAINING,
         /** {@code true} if the member supports the protocol of session gateways. */
         RELAY,
+        /** {@code true} if the member checks its room for the watches of a session before it accepts a move. */
+        RELAY_WATCH_CHECK,
         /** The bytes by which the data can grow before writes are rejected. */
         HEAP_HEADROOM_BYTES,
         /** The size of the data at which writes are rejected. */

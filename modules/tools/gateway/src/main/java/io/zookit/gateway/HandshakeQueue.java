@@ -1,6 +1,7 @@
 package io.zookit.gateway;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -9,10 +10,14 @@ import java.util.concurrent.Executor;
 
 /**
  * Limits the concurrent TLS handshakes with one member. If all sessions of a failed member started theirs at once, none would finish in time. The
- * session that expires first is next.
+ * session that expires first is next, unless its client will give up before the move can finish. That client's reconnect needs a handshake
+ * anyway, and serving it twice would make each later session late too.
  *
- * <p>The limit grows while handshakes are quick, so that a slow network does not leave the processors idle. A handshake that much later ones
- * have overtaken no longer counts, because it is probably stuck at a frozen member behind a load balancer.
+ * <p>The limit grows while handshakes are quick and do not delay one another, so that a slow network does not leave the processors idle. A
+ * handshake that much later ones have overtaken no longer counts, because it is probably stuck at a frozen member behind a load balancer.
+ *
+ * <p>Each running handshake has a numbered slot, and resumes the TLS session of its predecessor in that slot. The first one in a slot is a full
+ * handshake, which costs several times as much.
  *
  * <p>Not thread-safe; used only on the event loop.
  */
@@ -33,18 +38,29 @@ final class HandshakeQueue {
     private long durationMillis;
     private long receivedMillis;
 
+    /** The duration of a handshake that does not compete with others. */
+    private long baseMillis = Long.MAX_VALUE;
+
     /** One handshake, which waits or runs until {@link #end}. */
     final class Entry {
         private final long number = nextNumber++;
         private final long expiryMillis;
+        private final long giveUpMillis;
         private final Runnable start;
         private final Executor loop;
         private long startMillis;
+        private int slot;
+        private boolean startedAlone;
 
-        private Entry(long expiryMillis, Runnable start, Executor loop) {
+        private Entry(long expiryMillis, long giveUpMillis, Runnable start, Executor loop) {
             this.expiryMillis = expiryMillis;
+            this.giveUpMillis = giveUpMillis;
             this.start = start;
             this.loop = loop;
+        }
+
+        int slot() {
+            return slot;
         }
 
         void started(long now) {
@@ -55,7 +71,8 @@ final class HandshakeQueue {
         void complete(long now) {
             durationMillis = now - startMillis;
             completedMillis = now;
-            limit = durationMillis < QUICK_MILLIS && !waiting.isEmpty()
+            baseMillis = startedAlone && running.size() == 1 ? durationMillis : Math.min(baseMillis, durationMillis);
+            limit = durationMillis <= Math.min(QUICK_MILLIS, 2 * baseMillis) && !waiting.isEmpty()
                     ? Math.min(CONCURRENT_MAX, limit + 1)
                     : Math.max(CONCURRENT_MIN, limit - 1);
             running.removeIf(other -> other.startMillis < startMillis - durationMillis);
@@ -74,10 +91,11 @@ final class HandshakeQueue {
     /**
      * Adds a handshake.
      *
+     * @param giveUpMillis when the client stops waiting
      * @param start opens the connection. It runs in a later task of the loop, so attempts that time out together do not start one another
      */
-    Entry add(long expiryMillis, Runnable start, Executor loop) {
-        Entry entry = new Entry(expiryMillis, start, loop);
+    Entry add(long expiryMillis, long giveUpMillis, Runnable start, Executor loop) {
+        Entry entry = new Entry(expiryMillis, giveUpMillis, start, loop);
         waiting.add(entry);
         loop.execute(this::startNext);
         return entry;
@@ -85,11 +103,24 @@ final class HandshakeQueue {
 
     private void startNext() {
         while (running.size() < limit && !waiting.isEmpty()) {
-            Entry next = waiting.first();
+            // The rest of a move takes about as long as its handshake.
+            long servedMillis = completedMillis + 2 * durationMillis;
+            Entry next = waiting.stream()
+                    .filter(entry -> entry.giveUpMillis > servedMillis)
+                    .findFirst()
+                    .orElseGet(waiting::first);
             waiting.remove(next);
+            next.slot = lowestFreeSlot();
+            next.startedAlone = running.isEmpty();
             running.add(next);
             next.start.run();
         }
+    }
+
+    private int lowestFreeSlot() {
+        BitSet used = new BitSet();
+        running.forEach(entry -> used.set(entry.slot));
+        return used.nextClearBit(0);
     }
 
     /** Returns whether another handshake would have to wait. */

@@ -39,13 +39,13 @@ final class MemberLink implements ByteReceiver {
         member.addConnections(1);
     }
 
-    /** @param expiryMillis when the session may expire, which orders the TLS handshakes */
-    void connect(long expiryMillis) {
+    /** Starts the attempt. The times at which the session expires and its client gives up order the TLS handshakes. */
+    void connect(long expiryMillis, long giveUpMillis) {
         if (gateway.options().memberTls() == null) {
             start();
         } else {
             sinceMillis = gateway.nowMillis();
-            handshake = member.handshakes().add(expiryMillis, this::start, gateway.transport());
+            handshake = member.handshakes().add(expiryMillis, giveUpMillis, this::start, gateway.transport());
         }
     }
 
@@ -65,16 +65,26 @@ final class MemberLink implements ByteReceiver {
     private void start() {
         started = true;
         sinceMillis = gateway.nowMillis();
-        if (handshake != null) {
-            handshake.started(sinceMillis);
-        }
+
         SecureSockets tls = gateway.options().memberTls();
         Endpoint endpoint = member.report().endpoint();
-        SSLEngine engine = tls == null ? null : tls.engine(endpoint.host(), endpoint.port());
+        SSLEngine engine = null;
+        if (tls != null && handshake != null) {
+            handshake.started(sinceMillis);
+            engine = tls.engine(endpoint.host(), sessionCacheKey(handshake.slot()));
+        }
         gateway.transport().connect(member.report().address(), engine, this::opened, failure -> {
             LOG.debug("Cannot connect to {}: {}", endpoint, failure.toString());
             closed();
         });
+    }
+
+    /**
+     * Returns the value for the engine's peer port, which only selects the cached TLS session. JDK 17 keeps one single-use ticket for each host and
+     * port, so with the real port, most concurrent handshakes would be full ones.
+     */
+    private int sessionCacheKey(int slot) {
+        return (member.report().address().hashCode() * HandshakeQueue.CONCURRENT_MAX + slot) & Integer.MAX_VALUE;
     }
 
     private ByteReceiver opened(Connection opened) {

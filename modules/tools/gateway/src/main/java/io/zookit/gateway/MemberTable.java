@@ -127,21 +127,22 @@ final class MemberTable {
     }
 
     /** Returns whether a session should leave a working member, because that member was removed or the session's home is back. */
-    boolean shouldLeave(int number, Member current, long now) {
+    boolean shouldLeave(int number, Member current, Predicate<Member> eligible, long now) {
         // A member without gateway support may be the leader, under which a move disconnects the client.
         return serving(false) > 0
                 && (!members.contains(current)
                         || (serving(true) == 0
                                 && current != home(number)
                                 && home(number).goodReports >= 2
+                                && eligible.test(home(number))
                                 && !home(number).report.diskFull()
                                 && !home(number).isSuspected(now)));
     }
 
     /** Returns the member for a session that {@link #shouldLeave}, or empty if the move would have to wait for other handshakes. */
-    Optional<Member> destination(int number, Member current, long now) {
+    Optional<Member> destination(int number, Member current, Predicate<Member> eligible, long now) {
         boolean removed = !members.contains(current);
-        return choose(number, false, member -> removed || member == home(number), now)
+        return choose(number, false, eligible.and(member -> removed || member == home(number)), now)
                 .filter(member -> !member.handshakes.isFull());
     }
 

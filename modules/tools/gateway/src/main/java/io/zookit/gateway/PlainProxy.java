@@ -28,7 +28,7 @@ final class PlainProxy implements Upstream {
     }
 
     void connect() {
-        link.connect(deadlineMillis());
+        link.connect(deadlineMillis(), Long.MAX_VALUE);
     }
 
     @Override

@@ -72,7 +72,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             ConnectRequest request) {
         int timeoutMillis = request.timeoutMillis();
         // A client that reconnects may have waited for its read timeout.
-        this.renewedMillis = gateway.nowMillis() - (request.sessionId() == 0 ? 0 : timeoutMillis * 2L / 3);
+        this.renewedMillis = gateway.nowMillis() - (request.sessionId() == 0 ? 0 : readTimeoutMillis(timeoutMillis));
         this.share = gateway.memory().newShare(client::resumeReading);
         this.gateway = gateway;
         this.client = client;
@@ -80,6 +80,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         this.number = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
         this.relay = new SessionRelay<>(gateway.options().relay().forSessionTimeout(timeoutMillis), this, forwarded);
+    }
+
+    private static long readTimeoutMillis(int sessionTimeoutMillis) {
+        return sessionTimeoutMillis * 2L / 3;
     }
 
     @Override
@@ -129,7 +133,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         } else if (bytes.position() > start && leaves) {
             leaves = shouldLeave(now);
             if (leaves) {
-                gateway.members().destination(number, link().member(), now).ifPresent(target -> leave(target, now));
+                gateway.members()
+                        .destination(number, link().member(), this::canTakeSession, now)
+                        .ifPresent(target -> leave(target, now));
             }
         }
         partialBytes = bytes.remaining();
@@ -301,7 +307,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         return now >= nextRebalanceMillis
                 && relay.isMovable()
                 && !client.isSlow()
-                && gateway.members().shouldLeave(number, link().member(), now);
+                && gateway.members().shouldLeave(number, link().member(), this::canTakeSession, now);
+    }
+
+    /** A member that does not check the watches first may fence the working connection, and then fail to restore them. */
+    private boolean canTakeSession(Member target) {
+        return target.report().checksWatches() || !relay.hasWatches();
     }
 
     @Override
@@ -402,7 +413,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public @Nullable Member connect(Predicate<Member> eligible) {
         Member member = gateway.members()
-                .choose(number, false, eligible, gateway.nowMillis())
+                .choose(number, false, eligible.and(this::isStillSuitable), gateway.nowMillis())
                 .orElse(null);
         if (member == null
                 || (client.isGone()
@@ -411,8 +422,16 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         }
         MemberLink next = new MemberLink(member, gateway, client, this);
         links(link, next);
-        next.connect(renewedMillis + relay.timeoutMillis());
+        boolean isMove = relay.sessionId() != 0 && !relay.isRenewing();
+        next.connect(
+                renewedMillis + relay.timeoutMillis(),
+                isMove ? renewedMillis + readTimeoutMillis(relay.timeoutMillis()) : Long.MAX_VALUE);
         return member;
+    }
+
+    /** The requests that were in flight when a rebalancing began may have set watches. */
+    private boolean isStillSuitable(Member member) {
+        return !relay.isMovingVoluntarily() || member != rebalanceTarget || canTakeSession(member);
     }
 
     @Override

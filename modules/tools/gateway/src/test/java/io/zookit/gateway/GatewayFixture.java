@@ -64,8 +64,19 @@ final class GatewayFixture implements Transport {
     }
 
     static MemberMonitor.Report serving(int id, boolean plain) {
+        return serving(id, plain, !plain);
+    }
+
+    static MemberMonitor.Report serving(int id, boolean plain, boolean checksWatches) {
         return new MemberMonitor.Report(
-                "server " + id, new Endpoint("localhost", id), loopback(id), true, plain, false, "serving");
+                "server " + id,
+                new Endpoint("localhost", id),
+                loopback(id),
+                true,
+                plain,
+                checksWatches,
+                false,
+                "serving");
     }
 
     private static InetSocketAddress loopback(int port) {
@@ -182,6 +193,7 @@ final class GatewayFixture implements Transport {
             Consumer<Throwable> failed) {
         Peer link = new Peer(address.getPort());
         link.frozen = tls != null;
+        link.tls = tls;
         links.add(link);
         execute(() -> link.receiver = opened.apply(link));
     }
@@ -200,6 +212,7 @@ final class GatewayFixture implements Transport {
         final List<Integer> xids = new ArrayList<>();
 
         ByteReceiver receiver;
+        SSLEngine tls;
         InetSocketAddress remote = loopback(0);
         String lastSent = "";
 

@@ -22,6 +22,7 @@ class KerberosRoutingTest {
                         InetSocketAddress.createUnresolved(host, 1),
                         true,
                         false,
+                        true,
                         false,
                         ""))
                 .toList());

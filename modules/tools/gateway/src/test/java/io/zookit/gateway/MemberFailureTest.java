@@ -139,6 +139,9 @@ class MemberFailureTest {
 
     @Test
     void theLimitGrowsWhileOnlyTheNetworkIsSlow() {
+        sessions.get(0).member().disconnect();
+        fixture.pass(250);
+        complete(handshakes(2).get(0));
         sessions.forEach(session -> session.member().disconnect());
         fixture.pass(250);
         handshakes(2).forEach(this::complete);
@@ -154,5 +157,41 @@ class MemberFailureTest {
         fixture.pass(25);
         complete(handshakes(2).get(stuck));
         assertEquals(stuck + CONCURRENT_MIN + 2, handshakes(2).size());
+    }
+
+    @Test
+    void eachConcurrentHandshakeResumesItsOwnTlsSession() {
+        sessions.forEach(session -> session.member().disconnect());
+        List<Integer> keys = sessionCacheKeys();
+        assertEquals(CONCURRENT_MIN, keys.size());
+        fixture.pass(50);
+        complete(handshakes(2).get(0));
+        fixture.pass(200);
+        keys = sessionCacheKeys();
+        handshakes(2).forEach(this::complete);
+        assertTrue(keys.containsAll(sessionCacheKeys()));
+        assertEquals(CONCURRENT_MIN, sessionCacheKeys().size());
+    }
+
+    private List<Integer> sessionCacheKeys() {
+        return handshakes(2).stream()
+                .map(link -> link.tls.getPeerPort())
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void aMoveThatCanFinishInTimePrecedesThoseThatCannot() {
+        fixture.pass(GatewayFixture.TIMEOUT_MILLIS / 2);
+        Session active = sessions.get(SESSIONS - 1);
+        active.client().write(GatewayFixture.ping());
+        active.member().write(GatewayFixture.response(Xid.PING, 0));
+        sessions.forEach(session -> session.member().disconnect());
+        fixture.pass(500);
+        complete(handshakes(2).get(0));
+        Peer next = handshakes(2).get(CONCURRENT_MIN - 1);
+        complete(next);
+        active.client().write(GatewayFixture.ping());
+        assertEquals(List.of(Xid.PING), next.xids);
     }
 }
