@@ -4,6 +4,7 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,5 +33,33 @@ class RollingEditIT {
                             edited.configuration().toString())
                     .expect(0, remedy);
         }
+    }
+
+    @Test
+    void theFullRestartIncludesAServerThatWasStartedEarly(@TempDir Path directory) throws Exception {
+        try (Ensemble ensemble =
+                Ensemble.ofOurs(directory, 2).with("reconfigEnabled=true", "standaloneEnabled=false")) {
+            Member first = ensemble.member(1);
+            Member added = ensemble.member(2);
+            first.start(without(ensemble.lines(first), added));
+            ensemble.awaitServes(1);
+            ensemble.start(2);
+            ensemble.awaitServes(2);
+            added.end();
+            first.end();
+
+            ensemble.start(1);
+            added.startAgain();
+            ensemble.awaitServes(2);
+            ensemble.awaitAll();
+            ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+                    .expect(0, "2 of 2 voters");
+        }
+    }
+
+    private static List<String> without(List<String> lines, Member member) {
+        return lines.stream()
+                .filter(line -> !line.startsWith("server." + member.id() + "="))
+                .toList();
     }
 }

@@ -24,6 +24,8 @@ final class ActiveMembers {
     private final StoredMembership stored;
     private final MembershipListener listener;
     private Membership known;
+    /** Whether a membership with a version has listed this server since it started. */
+    private boolean hasBeenMember;
     /** Written by the log thread. */
     private volatile boolean editIsUnapplied;
 
@@ -45,6 +47,11 @@ final class ActiveMembers {
         this.stored = stored;
         this.listener = listener;
         this.known = known;
+        this.hasBeenMember = admitsThisServer(known);
+    }
+
+    private boolean admitsThisServer(Membership members) {
+        return members.version() != 0 && members.member(settings.zab().serverId()) != null;
     }
 
     /**
@@ -72,7 +79,9 @@ final class ActiveMembers {
         known = next;
         listener.changed(before, next);
         moveClients(before, next);
-        if (settings.zab().reconfigEnabled()) {
+        hasBeenMember |= admitsThisServer(next);
+        // A server that has yet to be added keeps its configuration, because it cannot restart without its own line.
+        if (settings.zab().reconfigEnabled() && hasBeenMember) {
             bridge.store(() -> {
                 // An ignored edit stays in the configuration, so that a full restart applies it.
                 if (stored.isCommitted(next) && !editIsUnapplied) {
