@@ -60,7 +60,7 @@ final class StorageKeys {
                             "txnLogSizeLimitInKb",
                             number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             0,
-                            "With plugin.storage=files, the size above which a new log file is started; 0 or less disables"
+                            "With the files storage, the size above which a new log file is started; 0 or less disables"
                                     + " the limit. The log files of mapdb have the size preAllocSize.")
                     .ofPlugin(),
             prefixed(
@@ -79,7 +79,7 @@ final class StorageKeys {
                             "snapshot.compression.method",
                             text("gz or snappy"),
                             "none",
-                            "The compression of new snapshots with plugin.storage=files. All formats are always"
+                            "The compression of new snapshots with the files storage. All formats are always"
                                     + " readable.")
                     .ofPlugin(),
             prefixed("snapshot.trust.empty", SWITCH, false, "Allows startup from a log without a snapshot.")
