@@ -57,6 +57,24 @@ class RollingEditIT {
         }
     }
 
+    @Test
+    void statusNamesTheMissingQuorumOfThePreviousVoters(@TempDir Path directory) throws Exception {
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)
+                .with("reconfigEnabled=true", "standaloneEnabled=false")
+                .startAll()) {
+            Member first = ensemble.member(1);
+            ensemble.member(2).end();
+            first.end();
+            first.start(without(ensemble.lines(first), ensemble.member(2)));
+            first.process().awaitLine("No quorum for");
+            ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+                    .expect(
+                            2,
+                            "no quorum of the previous voters",
+                            "stored-membership --replace on each remaining member");
+        }
+    }
+
     private static List<String> without(List<String> lines, Member member) {
         return lines.stream()
                 .filter(line -> !line.startsWith("server." + member.id() + "="))

@@ -89,8 +89,9 @@ public final class StoredValues {
 
     /** Returns the values of a storage that need not be open, or none if the storage cannot read them in that state. */
     public static ValueStore withoutOpening(Storage storage) {
-        return storage.archive().flatMap(StorageArchive::values).orElseGet(() -> new EmptyStorage("", Map.of())
-                .values());
+        return storage.archive()
+                .flatMap(StorageArchive::values)
+                .orElseGet(() -> new EmptyStorage("", Map.of()).values());
     }
 
     /**
@@ -209,6 +210,11 @@ public final class StoredValues {
         DurablePosition position = position();
         long recorded = position.acceptedEpoch() >= epoch(ACCEPTED_EPOCH) ? position.lastZxid() : 0;
         return Math.max(recorded, commitFloor());
+    }
+
+    /** Returns the stored form of the fork marker, or an empty string. */
+    public String forkMarker() {
+        return text(FORKED);
     }
 
     /** Returns whether a quorum has found that this member's data has diverged. */

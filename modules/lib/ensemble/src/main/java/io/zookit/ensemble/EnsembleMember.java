@@ -17,11 +17,13 @@ import io.zookit.wire.MembershipRules;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.LearnerCounts;
+import io.zookit.zab.driver.Phase;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,6 +45,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     private final LatestMembershipStatus status;
     private final MemberChanges changes;
     private volatile @Nullable Running running;
+    private volatile @Nullable ElectionObstacle obstacle;
     /** The start time of the current event loop cycle, which is precise enough for metrics. */
     private long cycleMillis;
 
@@ -210,6 +213,12 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                 publish(now.node(), attributes);
             }
             status.update(now.node());
+            obstacle = now.node().phase() == Phase.ELECTION
+                    ? new ElectionObstacle(
+                            now.node().hasForkConflict(),
+                            now.node().membership(),
+                            now.node().formerMemberships())
+                    : null;
             now.times().checkPhase(now.node(), cycleMillis);
             quorumLoss
                     .at(
@@ -242,6 +251,11 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     }
 
     // ---- thread-safe methods
+
+    /** Returns the cause and the remedy if this member cannot elect a leader until an operator acts. */
+    public Optional<String> electionObstacle() {
+        return Optional.ofNullable(obstacle).flatMap(ElectionObstacle::describe);
+    }
 
     /** Queues an event for the node on the event loop. */
     public void submit(Consumer<ZabNode> event) {

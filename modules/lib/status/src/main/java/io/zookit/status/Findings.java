@@ -158,8 +158,12 @@ final class Findings {
         }
         if (report.hasUnreadyPlugin()) {
             String failures = report.text(Field.READINESS_FAILURES);
+            // Without a leader, /readyz reports only that.
+            String source = member.state() == MemberState.LEADERLESS ? "log" : "/readyz";
             found.add(
-                    failures == null ? "has a plugin that is not ready; see its /readyz" : "reports that " + failures);
+                    failures == null
+                            ? "has a plugin that is not ready; see its " + source
+                            : "reports that " + failures);
         }
         if (Alarm.SETTINGS_DIFFER.isRaised(report)) {
             found.add("differs from other members in "

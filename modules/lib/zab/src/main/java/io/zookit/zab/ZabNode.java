@@ -110,6 +110,11 @@ public final class ZabNode {
         storage.fork().recovered(fork);
     }
 
+    /** Returns whether the fork marker is {@link Fork#CONFLICT}. */
+    public boolean hasForkConflict() {
+        return storage.fork().isConflict();
+    }
+
     // ---- time
 
     /** Starts the node in the LOOKING state. Call once, before any other event. */

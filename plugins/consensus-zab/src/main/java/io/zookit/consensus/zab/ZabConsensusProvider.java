@@ -26,7 +26,9 @@ public final class ZabConsensusProvider implements ConsensusProvider {
 
     @Override
     public Consensus create(PluginContext context) {
-        return new ZabConsensus(
+        ZabConsensus consensus = new ZabConsensus(
                 context, EnsembleSettings.of(context), KeepAliveSockets.of(context.peerSockets(), context.settings()));
+        context.readinessCheck(consensus::electionObstacle);
+        return consensus;
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.cli.config;
 
 import io.zookit.cli.common.ConfiguredLines;
+import io.zookit.cli.common.DataCheck;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
@@ -9,27 +10,40 @@ import io.zookit.config.Problem;
 import io.zookit.integrity.StoredValues;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
+import java.nio.file.Files;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
-/** Warns if a restart of this member alone would not apply its server lines. The server may be running. */
+/** Warns if this member has stored a fork conflict, or if its restart alone would not apply its server lines. The server may be running. */
 final class MembershipCheck {
     private MembershipCheck() {}
 
     static Optional<Problem> run(DataLocation place, ToolContext context) {
         Config config = place.config();
-        if (config.mode() != Mode.QUORUM
-                || !config.reconfigEnabled()
-                || config.flag("shadow.enabled")
-                || !place.hasFolder()) {
+        if (config.mode() != Mode.QUORUM || config.flag("shadow.enabled") || !place.hasFolder()) {
+
             return Optional.empty();
         }
-        long version = ConfiguredLines.version(config);
+
         try (Storage storage = place.load(context)) {
-            String stored = new StoredValues(StoredValues.withoutOpening(storage), storage.location()).membership();
+            StoredValues values = new StoredValues(StoredValues.withoutOpening(storage), storage.location());
+            // The file initialize lets the member vote again at its next start.
+            if (hasConflict(
+                            values.forkMarker(),
+                            () -> lastZxid(place, storage, context).orElseGet(values::durableZxid))
+                    && Files.notExists(config.dataDir().resolve("initialize"))) {
+                return Optional.of(Problem.warning(Fork.CONFLICT_ADVICE + "."));
+            }
+            if (!config.reconfigEnabled()) {
+                return Optional.empty();
+            }
+            long version = ConfiguredLines.version(config);
+            String stored = values.membership();
             return compare(
                             config.withServerId().serverId().orElse(-1),
                             ConfiguredLines.parse(config).withVersion(version),
@@ -37,6 +51,23 @@ final class MembershipCheck {
                     .map(text -> Problem.warning(text + "."));
         } catch (StorageException unreadable) {
             return Optional.of(Problem.warning("the stored membership was not checked: " + unreadable.getMessage()));
+        }
+    }
+
+    /** Returns whether a marker is a conflict that has not expired. The log is read only if there is a marker. */
+    static boolean hasConflict(String marker, LongSupplier lastZxid) {
+        return !marker.isEmpty() && Fork.parse(marker, lastZxid.getAsLong()) == Fork.CONFLICT;
+    }
+
+    /** Returns the end of the history, or empty if it is damaged or cannot be read without a lock. */
+    private static Optional<Long> lastZxid(DataLocation place, Storage unopened, ToolContext context) {
+        if (unopened.readOnlyView().isEmpty()) {
+            return Optional.empty();
+        }
+        try (DataCheck data = new DataCheck(place, context)) {
+            return data.storage()
+                    .map(view ->
+                            view.snapshots().zxids().stream().reduce(view.log().lastZxid(), Math::max));
         }
     }
 

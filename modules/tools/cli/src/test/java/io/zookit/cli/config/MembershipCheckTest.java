@@ -1,6 +1,7 @@
 package io.zookit.cli.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.wire.MembershipText;
@@ -16,6 +17,14 @@ class MembershipCheckTest {
         assertTrue(warning(TWO, ONE + "version=100000000").contains("only if all members stop"));
         assertTrue(warning(ONE, TWO + "version=100000000").contains("no quorum of the previous voters [1, 2]"));
         assertTrue(warning(ONE, TWO + "version=100000005").contains("Update the lines"));
+    }
+
+    @Test
+    void onlyAConflictInTheLastEpochCounts() {
+        assertTrue(MembershipCheck.hasConflict("conflict 3", () -> 0x300000009L));
+        assertFalse(MembershipCheck.hasConflict("conflict 3", () -> 0x400000001L));
+        assertFalse(MembershipCheck.hasConflict("standalone 3", () -> 0x300000009L));
+        assertFalse(MembershipCheck.hasConflict("", () -> 0));
     }
 
     private static String warning(String lines, String stored) {
