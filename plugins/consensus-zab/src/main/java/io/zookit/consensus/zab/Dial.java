@@ -76,6 +76,10 @@ final class Dial {
         outcomes.offer(Outcome.NEWS);
     }
 
+    List<Target> targets() {
+        return targets;
+    }
+
     /** Cancels the dial; {@link #open} fails shortly afterwards. Thread-safe. */
     synchronized void close() {
         over = true;

@@ -18,6 +18,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -271,17 +272,24 @@ final class ElectionLinks implements MemberLinks.Votes {
     }
 
     /**
-     * Connects back to a server. The addresses in its initial message are used only if the server is not a known
-     * member.
+     * Connects back to a server. The addresses in its initial message are used if it is not a known member. With reconfiguration they
+     * also follow the known ones: during a rolling edit, two servers disagree on an address until they have exchanged a vote.
      */
     private void dialBack(long serverId, ElectionGreeting greeting) {
         drop(serverId);
+        List<Target> known = peerAddresses.election(serverId);
+        Set<Target> targets = new LinkedHashSet<>(known);
+        if (known.isEmpty() || settings.zab().reconfigEnabled()) {
+            targets.addAll(claimed(greeting));
+        }
         Dial current = dialing.get(serverId);
-        if (current != null) {
-            current.again();
+        if (current == null) {
+            dial(serverId, List.copyOf(targets));
+        } else if (current.targets().equals(known) && !known.containsAll(targets)) {
+            current.close();
+            dial(serverId, List.copyOf(targets));
         } else {
-            List<Target> known = peerAddresses.election(serverId);
-            dial(serverId, known.isEmpty() ? claimed(greeting) : known);
+            current.again();
         }
     }
 
