@@ -33,9 +33,8 @@ final class MembershipCheck {
         try (Storage storage = place.load(context)) {
             StoredValues values = new StoredValues(StoredValues.withoutOpening(storage), storage.location());
             // The file initialize lets the member vote again at its next start.
-            if (hasConflict(
-                            values.forkMarker(),
-                            () -> lastZxid(place, storage, context).orElseGet(values::durableZxid))
+            if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage, context)
+                            .orElseGet(values::durableZxid))
                     && Files.notExists(config.dataDir().resolve("initialize"))) {
                 return Optional.of(Problem.warning(Fork.CONFLICT_ADVICE + "."));
             }
@@ -65,9 +64,8 @@ final class MembershipCheck {
             return Optional.empty();
         }
         try (DataCheck data = new DataCheck(place, context)) {
-            return data.storage()
-                    .map(view ->
-                            view.snapshots().zxids().stream().reduce(view.log().lastZxid(), Math::max));
+            return data.storage().map(view -> view.snapshots().zxids().stream()
+                    .reduce(view.log().lastZxid(), Math::max));
         }
     }
 
