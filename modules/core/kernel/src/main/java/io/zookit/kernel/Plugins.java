@@ -96,7 +96,10 @@ public final class Plugins {
      * @throws StartException if the configuration or a required plugin is invalid; the exception lists all errors
      */
     public static Plugins load(Config config, PluginSource source, Surroundings surroundings) {
-        return load(config.withServerId(), source, surroundings, EnumSet.allOf(PluginKind.class));
+        // A missing id is an error only for the server, and for a plugin that needs it.
+        Config identified = config.withServerId();
+        Config effective = identified.serverId().isPresent() ? identified : config;
+        return load(effective, source, surroundings, EnumSet.allOf(PluginKind.class));
     }
 
     /**
