@@ -42,7 +42,7 @@ class ProceduresIT {
     }
 
     static LongStream membershipSeeds() {
-        return selectedSeedsOr(2, 4, 6, 7, 8, 26, 30, 38, 50);
+        return selectedSeedsOr(2, 4, 6, 7, 8, 26, 30, 38, 50, 84, 99);
     }
 
     static LongStream migrationSeeds() {
