@@ -35,6 +35,8 @@ final class StorageBridge implements StorageEffects {
     /** The event for the node once the replica has rebuilt its state. */
     private Consumer<ZabNode> afterReload = ZabNode::stateReloaded;
 
+    private volatile boolean hasFailed;
+
     /**
      * Creates the bridge.
      *
@@ -209,11 +211,20 @@ final class StorageBridge implements StorageEffects {
     void settle(Consumer<ZabNode> event, Runnable done) {
         loop.execute(() -> {
             toNode.accept(event);
-            onLogThread(done);
+            enqueue(done);
         });
     }
 
+    /** Skips the operation after a failure, because it may rely on the failed one. The node stops only later. */
     private void onLogThread(Runnable work) {
+        enqueue(() -> {
+            if (!hasFailed) {
+                work.run();
+            }
+        });
+    }
+
+    private void enqueue(Runnable work) {
         if (isFree()) {
             replica.afterLog(guarded(work));
         } else {
@@ -233,6 +244,7 @@ final class StorageBridge implements StorageEffects {
 
     /** Stops the node after a storage failure, or after a bug that could corrupt the storage. Thread-safe. */
     void failed(RuntimeException failure) {
+        hasFailed = true;
         String reason = String.valueOf(failure.getMessage());
         report(node -> node.storageFailed(reason));
     }

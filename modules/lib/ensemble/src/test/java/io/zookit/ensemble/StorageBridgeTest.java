@@ -2,10 +2,12 @@ package io.zookit.ensemble;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import java.lang.reflect.Proxy;
@@ -94,6 +96,18 @@ class StorageBridgeTest {
         afterLog.forEach(Runnable::run);
         background.forEach(Runnable::run);
         assertEquals("0 0", savedFloor());
+    }
+
+    @Test
+    void theOperationsBehindAFailedOneAreSkipped() {
+        storage.open();
+        room = 2;
+        bridge.store(() -> {
+            throw new StorageException("the disk has failed", null);
+        });
+        bridge.saveEpochs(3, 3);
+        afterLog.forEach(Runnable::run);
+        assertNull(storage.values().get("currentEpoch"));
     }
 
     private String savedFloor() {
