@@ -126,14 +126,15 @@ class RunbookIT {
     }
 
     private void migrationAndUpgrade() throws Exception {
-        String plan = run("zkTool.sh takeover --back $SERVERS", 2)
-                .expect(0, "Nothing was changed")
+        ensemble.select(2);
+        String plan = ensemble.shell("zkTool.sh takeover --back $SERVERS")
+                .expect(1, "Apache ZooKeeper cannot read the storage")
                 .text();
         assertFalse(plan.contains("does not let clients read"), plan);
         run(manual.command("upgrading", "--upgrade-from"), 2);
         run("zkServer.sh stop $CONFIG", 2);
         run(manual.command("migrating-from-apache", "--set-aside mapdb:"), 2);
-        run(manual.command("migrating-from-apache", "--set-aside files:"), 2);
+        run(manual.command("migrating-from-apache", "convert files:"), 2);
         run(manual.command("upgrading", "--snapshot-format"), 2);
         run("zkServer.sh start $CONFIG", 2);
         awaitStatus(0, "HEALTHY");
