@@ -213,7 +213,7 @@ public final class Client implements AutoCloseable {
 
     /**
      * Returns this session's only object of a class, which the first call creates. It lets the instances of a recipe share state, because a server
-     * cannot tell apart the ephemeral znodes of one session. The factory must not call this method.
+     * cannot distinguish the ephemeral znodes of one session. The factory must not call this method.
      */
     public <T> T attachment(Class<T> type, Supplier<T> factory) {
         return type.cast(attachments.computeIfAbsent(type, absent -> factory.get()));

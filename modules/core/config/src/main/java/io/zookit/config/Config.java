@@ -83,7 +83,7 @@ public final class Config {
 
     /**
      * Returns the configuration with which a server starts now. An embedded member's {@code myid} file is read at this point,
-     * and its client addresses follow from that id. If a member has no valid id, the {@linkplain #problems problems} say why.
+     * and its client addresses follow from that id. If a member has no valid id, the {@linkplain #problems problems} report why.
      */
     public Config withServerId() {
         List<Problem> missing = new ArrayList<>();

@@ -13,7 +13,7 @@ final class BackgroundJob {
 
     /** The steps of a job. */
     interface Task extends JobRunner.Job {
-        /** Asks a long step to end. Called from another thread. */
+        /** Requests the end of a long step. Called from another thread. */
         default void cancel() {}
 
         /** Runs after the last step. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds a log that has been in a separate {@code dataLogDir}, and is not there. A server cannot tell that from an unmounted volume
+ * Finds a log that has been in a separate {@code dataLogDir}, and is not there. A server cannot distinguish that from an unmounted volume
  * or a wrong setting, and does not start. The images and the commands that accept a loss treat it as damage.
  */
 public final class LostLog {

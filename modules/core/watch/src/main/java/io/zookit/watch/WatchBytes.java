@@ -24,7 +24,7 @@ final class WatchBytes {
         return PATH + (characters < LARGE_ARRAY ? characters : 2 * characters);
     }
 
-    /** Returns the memory of watches on Latin-1 paths that nobody else watches. */
+    /** Returns the memory of watches on Latin-1 paths that have no other watcher. */
     static long of(long watches, long paths, long pathChars) {
         return watches * WATCH + paths * PATH + pathChars;
     }

@@ -6,7 +6,7 @@ import io.zookit.wire.MembershipRules;
 import io.zookit.zab.membership.Membership;
 import java.util.Optional;
 
-/** The state of a member in an election, from which any thread can tell whether it waits for an operator. */
+/** The state of a member in an election, from which any thread can determine whether it waits for an operator. */
 record ElectionObstacle(boolean conflict, Membership members, KnownMemberships known) {
     /** Returns the cause and the remedy, if there is an obstacle. A readiness check may return at most 200 characters. */
     Optional<String> describe() {
