@@ -67,14 +67,20 @@ final class SubtreeExport implements Traversal {
      * @return the number of znodes visited
      */
     private int exportBatch(StringBuilder text) {
-        List<String> paths = pending.peek(batch);
+        List<String> paths = pending.take(batch);
         Iterator<Response> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
         Iterator<Response> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
         int visited = 0;
         for (String path : paths) {
-            pending.pop();
             visited++;
-            if (export(path, values.next(), acls.next(), text) || text.length() >= ResponseLimits.PAGE_CHARS) {
+            boolean hasChildren = export(path, values.next(), acls.next(), text);
+            if (hasChildren || text.length() >= ResponseLimits.PAGE_CHARS) {
+                for (int i = paths.size() - 1; i >= visited; i--) {
+                    pending.push(paths.get(i));
+                }
+                if (hasChildren) {
+                    pushChildren(path);
+                }
                 batch = visited;
                 return visited;
             }
@@ -83,7 +89,7 @@ final class SubtreeExport implements Traversal {
         return visited;
     }
 
-    /** Appends the export line for a znode and queues its children. Returns whether any children were queued. */
+    /** Appends the export line for a znode unless it is omitted. Returns whether its children must follow. */
     private boolean export(String path, Response value, Response acl, StringBuilder text) {
         boolean missing = value.error() == ErrorCode.NO_NODE.code() || acl.error() == ErrorCode.NO_NODE.code();
         if (!path.equals(top) && (missing || path.equals(ZnodePath.ZOOKEEPER))) {
@@ -101,14 +107,14 @@ final class SubtreeExport implements Traversal {
         text.append(SubtreeFormat.format(
                 new SubtreeFormat.Entry(place(path), data, entries, SequenceNumbers.counter(stat))));
         exported++;
-        if (stat.numChildren() == 0) {
-            return false;
-        }
+        return stat.numChildren() > 0;
+    }
+
+    private void pushChildren(String path) {
         Response children = znodes.attempt(ZnodeRequest.read(OpCode.GET_CHILDREN, path));
         if (children.error() != ErrorCode.NO_NODE.code()) {
             pending.pushChildren(path, znodes.childNames(children, path));
         }
-        return true;
     }
 
     private String place(String path) {

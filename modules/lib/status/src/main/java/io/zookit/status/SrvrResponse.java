@@ -30,6 +30,27 @@ public record SrvrResponse(String text) {
         return find("Mode: (\\S+)", text);
     }
 
+    /** Returns whether the response has all lines of a server that is serving. */
+    public boolean isServing() {
+        return version() != null && mode() != null && zxid() != null && connections() != null;
+    }
+
+    public boolean leads() {
+        return "leader".equals(mode());
+    }
+
+    public boolean votes() {
+        return leads() || "follower".equals(mode());
+    }
+
+    public boolean isMember() {
+        return votes() || "observer".equals(mode());
+    }
+
+    public boolean isStandalone() {
+        return "standalone".equals(mode());
+    }
+
     /** Returns the last applied zxid. */
     public @Nullable Long zxid() {
         String zxid = find("Zxid: 0x([0-9a-f]{1,16})", text);

@@ -20,8 +20,7 @@ public final class LiveSubtree {
         PendingNames pending = new PendingNames(Long.MAX_VALUE);
         pending.push(top);
         while (!pending.isEmpty()) {
-            List<String> paths = pending.peek(BATCH);
-            paths.forEach(path -> pending.pop());
+            List<String> paths = pending.take(BATCH);
             List<String> parents = new ArrayList<>();
             session.stats(paths).forEachRemaining(reply -> {
                 Stat stat = reply.ifReadable();

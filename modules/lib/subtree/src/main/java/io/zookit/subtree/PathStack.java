@@ -13,6 +13,7 @@ public final class PathStack {
 
     private final Deque<Difference> below = new ArrayDeque<>();
     private String top = "";
+    private long suffixChars;
 
     /** Creates an empty stack. */
     public PathStack() {}
@@ -23,14 +24,25 @@ public final class PathStack {
             common++;
         }
         below.push(new Difference(common, top.substring(common)));
+        suffixChars += top.length() - common;
         top = path;
     }
 
     public String pop() {
         Difference difference = below.pop();
+        suffixChars -= difference.suffix().length();
         String popped = top;
         top = popped.substring(0, difference.prefixLength()) + difference.suffix();
         return popped;
+    }
+
+    String peek() {
+        return top;
+    }
+
+    /** Returns the number of characters that the stack stores. */
+    long chars() {
+        return suffixChars + top.length();
     }
 
     public int size() {

@@ -5,28 +5,35 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 
-/** The stack of znodes that a depth-first traversal has yet to visit, with a limit on its memory. Not thread-safe. */
+/**
+ * The stack of znodes that a depth-first traversal has yet to visit. Its memory is limited, and grows linearly with the
+ * depth of the tree. Not thread-safe.
+ */
 public final class PendingNames {
-    /** The approximate heap size of an entry without the characters of its name. */
+    /** The approximate heap size of a name without its characters. */
     private static final int ENTRY_BYTES = 72;
 
     private static final int BATCH_CHARS_MAX = 1 << 20;
 
     private final long bytesMax;
+    private final Deque<Siblings> levels = new ArrayDeque<>();
+    /** The parent of each level. */
+    private final PathStack parents = new PathStack();
 
-    private final Deque<Name> names = new ArrayDeque<>();
-    private long bytes;
+    private long nameBytes;
 
-    /**
-     * A stack entry. The path is split into parent and name, so that siblings share one string for the parent's path.
-     *
-     * @param name the child's name, or empty if {@code parent} is the entry's complete path
-     * @param bytes the memory that is released with this entry
-     */
-    private record Name(String parent, String name, int bytes) {
-        String path() {
-            return name.isEmpty() ? parent : ZnodePath.child(parent, name);
+    /** The unvisited children of one znode. An empty name stands for that znode itself. */
+    private static final class Siblings {
+        final Supplier<String> names;
+        int count;
+        long bytes;
+
+        Siblings(Supplier<String> names, int count, long bytes) {
+            this.names = names;
+            this.count = count;
+            this.bytes = bytes;
         }
     }
 
@@ -36,53 +43,68 @@ public final class PendingNames {
     }
 
     public void push(String path) {
-        push(new Name(path, "", ENTRY_BYTES + path.length()));
+        pushChildren(path, List.of(""));
     }
 
-    /** Pushes children so that they are popped in name order. */
+    /** Pushes children so that they are taken in name order. */
     public void pushChildren(String parent, List<String> children) {
-        String[] sorted = children.stream().sorted().toArray(String[]::new);
-        for (int i = sorted.length - 1; i >= 0; i--) {
-            int shared = i == sorted.length - 1 ? parent.length() : 0;
-            push(new Name(parent, sorted[i], ENTRY_BYTES + sorted[i].length() + shared));
-        }
+        Deque<String> sorted = new ArrayDeque<>(children.stream().sorted().toList());
+        long bytes = children.stream()
+                .mapToLong(name -> (long) ENTRY_BYTES + name.length())
+                .sum();
+        pushLevel(parent, new Siblings(sorted::remove, sorted.size(), bytes));
     }
 
-    private void push(Name name) {
-        names.push(name);
-        bytes += name.bytes;
-        if (bytes > bytesMax) {
+    /** Pushes the children in a response, in its order. They stay serialized, which takes less memory. */
+    public void pushChildren(String parent, ResponseBytes response) {
+        int count = response.readInt();
+        pushLevel(parent, new Siblings(response::readName, count, response.remaining()));
+    }
+
+    private void pushLevel(String parent, Siblings level) {
+        if (level.count <= 0) {
+            return;
+        }
+        parents.push(parent);
+        levels.push(level);
+        nameBytes += level.bytes;
+        if (bytes() > bytesMax) {
             throw new MemoryLimitException("the names in this subtree", bytesMax);
         }
     }
 
-    /**
-     * Returns up to the given number of paths from the top of the stack, without removing them. Stops early once their
-     * total length reaches {@link #BATCH_CHARS_MAX}, but always includes the first path.
-     */
-    public List<String> peek(int count) {
+    /** Removes up to that many paths, and fewer once their total length reaches {@link #BATCH_CHARS_MAX}. */
+    public List<String> take(int count) {
         List<String> paths = new ArrayList<>();
         long chars = 0;
-        for (Name name : names) {
-            if (paths.size() >= count || chars >= BATCH_CHARS_MAX) {
-                break;
-            }
-            String path = name.path();
+        while (!isEmpty() && paths.size() < count && chars < BATCH_CHARS_MAX) {
+            String path = pop();
             paths.add(path);
             chars += path.length();
         }
         return paths;
     }
 
-    public void pop() {
-        bytes -= names.pop().bytes;
+    private String pop() {
+        Siblings level = levels.element();
+        String parent = parents.peek();
+        String name = level.names.get();
+        long released = level.bytes / level.count;
+        nameBytes -= released;
+        level.bytes -= released;
+        level.count--;
+        if (level.count == 0) {
+            levels.pop();
+            parents.pop();
+        }
+        return name.isEmpty() ? parent : ZnodePath.child(parent, name);
     }
 
     public boolean isEmpty() {
-        return names.isEmpty();
+        return levels.isEmpty();
     }
 
     public long bytes() {
-        return bytes;
+        return nameBytes + parents.chars();
     }
 }

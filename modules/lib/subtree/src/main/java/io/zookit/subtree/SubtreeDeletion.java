@@ -127,10 +127,8 @@ public final class SubtreeDeletion {
             unlisted.push(top);
         }
         if (!unlisted.isEmpty() && (leaves == 0 || (leaves < leavesMax && listedChars < bytesMax / STEP_SHARE))) {
-            List<String> paths = unlisted.peek(batchRequests);
-            paths.forEach(path -> unlisted.pop());
             batchHasDescended = false;
-            return new Batch(true, paths);
+            return new Batch(true, unlisted.take(batchRequests));
         }
         List<String> paths = new ArrayList<>();
         for (long chars = 0; !listed.isEmpty() && paths.size() < batchRequests && chars < BATCH_CHARS_MAX; ) {

@@ -52,6 +52,11 @@ public sealed interface Quorum {
      * @param voters the voter ids
      */
     record Majority(SortedSet<Long> voters) implements Quorum {
+        /** Returns how many of that many voters a quorum needs. */
+        public static int size(int voters) {
+            return voters / 2 + 1;
+        }
+
         @Override
         public int failuresToLose(Set<Long> running) {
             return Math.max(0, (int) voters.stream().filter(running::contains).count() - voters.size() / 2);

@@ -7,10 +7,10 @@ import io.zookit.client.ClientException;
 import io.zookit.client.DataTogether;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
-import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Stat;
+import io.zookit.subtree.SavedZnode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +19,7 @@ import java.util.function.Consumer;
 
 /** A {@link BackupSource} backed by a client. Its methods must be called on the client's callback thread, so that responses are handled in order. */
 final class ClientSource implements BackupSource {
-    private static final String DIGEST = "digest";
-    /** The suffix that a server returns in place of the password hash when it redacts a digest ACL. */
-    private static final String HIDDEN = ":x";
+
     /**
      * The maximum number of children to list with their stats. Longer child lists are read without stats, to limit the
      * response size.
@@ -69,16 +67,12 @@ final class ClientSource implements BackupSource {
     @Override
     public void accessList(String path, Callback<AccessList> response) {
         request(path, client.accessList(connection.toServer(path)), list -> {
-            if (list != null && list.entries().stream().anyMatch(ClientSource::isHidden)) {
+            if (list != null && list.entries().stream().anyMatch(SavedZnode::isMasked)) {
                 throw new BackupException(path + ": the server hides the password hashes in its ACL."
                         + " Use the credentials of the superuser (--auth) or of a user with ADMIN permission.");
             }
             response.take(list);
         });
-    }
-
-    private static boolean isHidden(Acl entry) {
-        return entry.id().scheme().equals(DIGEST) && entry.id().id().endsWith(HIDDEN);
     }
 
     @Override

@@ -161,8 +161,7 @@ public final class Restore {
 
         private void addExisting(PendingNames batch, ZnodeTally existing) {
             while (!batch.isEmpty()) {
-                session.stats(batch.peek(Integer.MAX_VALUE)).forEachRemaining(reply -> {
-                    batch.pop();
+                session.stats(batch.take(Integer.MAX_VALUE)).forEachRemaining(reply -> {
                     if (reply.error() == ErrorCode.NO_AUTH || reply.unlessMissing() != null) {
                         existing.add(reply.path());
                     }

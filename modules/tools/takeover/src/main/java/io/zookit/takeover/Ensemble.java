@@ -1,7 +1,11 @@
 package io.zookit.takeover;
 
+import static java.util.Objects.requireNonNull;
+
 import io.zookit.model.Zxid;
+import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.Quorum;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,33 +19,35 @@ import java.util.stream.Collectors;
  */
 final class Ensemble {
     private final List<Endpoint> addresses;
-    private final Map<Endpoint, MemberStatus> reports;
+    private final Map<Endpoint, SrvrResponse> reports;
 
-    private Ensemble(List<Endpoint> addresses, Map<Endpoint, MemberStatus> reports) {
+    private Ensemble(List<Endpoint> addresses, Map<Endpoint, SrvrResponse> reports) {
         this.addresses = addresses;
         this.reports = reports;
     }
 
     /** Queries each member once. */
-    static Ensemble query(List<Endpoint> addresses, Function<Endpoint, Optional<MemberStatus>> statusQuery) {
-        Map<Endpoint, MemberStatus> reports = new LinkedHashMap<>();
+    static Ensemble query(List<Endpoint> addresses, Function<Endpoint, Optional<SrvrResponse>> statusQuery) {
+        Map<Endpoint, SrvrResponse> reports = new LinkedHashMap<>();
         addresses.forEach(address -> statusQuery.apply(address).ifPresent(report -> reports.put(address, report)));
         return new Ensemble(addresses, reports);
     }
 
-    Optional<MemberStatus> report(Endpoint address) {
+    Optional<SrvrResponse> report(Endpoint address) {
         return Optional.ofNullable(reports.get(address));
     }
 
     /** Returns the total number of client connections. */
     int connections() {
-        return reports.values().stream().mapToInt(MemberStatus::connections).sum();
+        return reports.values().stream()
+                .mapToInt(report -> requireNonNull(report.connections()))
+                .sum();
     }
 
     /** Returns the highest zxid of any member. */
     long newestZxid() {
         return reports.values().stream()
-                .map(MemberStatus::zxid)
+                .map(report -> requireNonNull(report.zxid()))
                 .max(Long::compareUnsigned)
                 .orElse(0L);
     }
@@ -52,21 +58,22 @@ final class Ensemble {
      */
     boolean has(Endpoint address, long zxid) {
         return report(address)
-                .filter(report -> Zxid.counter(zxid) == 0 || Long.compareUnsigned(report.zxid(), zxid) >= 0)
+                .filter(report ->
+                        Zxid.counter(zxid) == 0 || Long.compareUnsigned(requireNonNull(report.zxid()), zxid) >= 0)
                 .isPresent();
     }
 
     /** Returns why no member may be stopped now, or empty if one may. */
     Optional<String> reasonToWait() {
         for (Endpoint address : addresses) {
-            MemberStatus report = reports.get(address);
+            SrvrResponse report = reports.get(address);
             if (report == null) {
                 return Optional.of(address + " is not serving");
             } else if (!report.isMember()) {
                 return Optional.of(address + " reports mode " + report.mode() + " and is not an ensemble member");
             }
         }
-        long leaders = reports.values().stream().filter(MemberStatus::leads).count();
+        long leaders = reports.values().stream().filter(SrvrResponse::leads).count();
         if (leaders != 1) {
             return Optional.of(leaders + " members report that they are the leader");
         }
@@ -76,12 +83,12 @@ final class Ensemble {
     }
 
     int voters() {
-        return (int) reports.values().stream().filter(MemberStatus::votes).count();
+        return (int) reports.values().stream().filter(SrvrResponse::votes).count();
     }
 
     /** Returns the size of a majority of the voters. */
     int quorum() {
-        return voters() / 2 + 1;
+        return Quorum.Majority.size(voters());
     }
 
     /**
@@ -90,13 +97,13 @@ final class Ensemble {
      */
     List<Endpoint> toBecome(ServerKind kind) {
         return reports.entrySet().stream()
-                .filter(entry -> entry.getValue().kind() != kind)
+                .filter(entry -> ServerKind.of(entry.getValue()) != kind)
                 .sorted(Comparator.comparingInt(entry -> rank(entry.getValue())))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static int rank(MemberStatus report) {
+    private static int rank(SrvrResponse report) {
         return report.leads() ? 2 : report.votes() ? 1 : 0;
     }
 
@@ -110,7 +117,7 @@ final class Ensemble {
                                         .map(report -> "%-9s %s, version %s, %d connections"
                                                 .formatted(
                                                         report.mode(),
-                                                        report.kind(),
+                                                        ServerKind.of(report),
                                                         report.version(),
                                                         report.connections()))
                                         .orElse("not serving")))

@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ interface Environment {
     int NO_VERDICT = -1;
 
     /** Queries a member's status. Returns empty if it is not serving. */
-    Optional<MemberStatus> status(Endpoint address);
+    Optional<SrvrResponse> status(Endpoint address);
 
     /** Returns whether a member has rejected the status query because {@code srvr} is not whitelisted. */
     boolean mayNotAnswer(Endpoint address);

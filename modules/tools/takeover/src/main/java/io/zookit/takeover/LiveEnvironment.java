@@ -4,6 +4,7 @@ import io.zookit.backup.Connection;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
+import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
@@ -74,7 +75,7 @@ final class LiveEnvironment implements Environment {
     }
 
     @Override
-    public Optional<MemberStatus> status(Endpoint address) {
+    public Optional<SrvrResponse> status(Endpoint address) {
         try {
             SrvrResponse srvr = new SrvrResponse(network.request(address, "srvr"));
             if (srvr.isRefused() && refusing.add(address)) {
@@ -82,7 +83,7 @@ final class LiveEnvironment implements Environment {
                         + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
-            return MemberStatus.of(srvr);
+            return Optional.of(srvr).filter(SrvrResponse::isServing);
         } catch (ProbeException failure) {
             if (network.isSecure() && failure.kind() == ProbeException.Kind.REJECTED && rejecting.add(address)) {
                 print("note: " + address + " rejected the query (" + failure.getMessage()
@@ -100,7 +101,7 @@ final class LiveEnvironment implements Environment {
     @Override
     public Optional<String> storage(Endpoint address) {
         try {
-            return io.zookit.status.MemberStatus.parse(network.request(address, io.zookit.status.MemberStatus.COMMAND))
+            return MemberStatus.parse(network.request(address, MemberStatus.COMMAND))
                     .map(report -> report.text(Field.STORAGE));
         } catch (ProbeException unknown) {
             return Optional.empty();

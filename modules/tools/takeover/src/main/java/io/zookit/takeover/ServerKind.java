@@ -1,5 +1,7 @@
 package io.zookit.takeover;
 
+import io.zookit.status.SrvrResponse;
+
 /** The server implementation that a member runs. */
 enum ServerKind {
     APACHE("Apache ZooKeeper"),
@@ -9,6 +11,10 @@ enum ServerKind {
 
     ServerKind(String title) {
         this.title = title;
+    }
+
+    static ServerKind of(SrvrResponse response) {
+        return response.isZookit() ? ZOOKIT : APACHE;
     }
 
     ServerKind other() {

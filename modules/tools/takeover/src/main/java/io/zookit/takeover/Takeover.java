@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.status.SrvrResponse;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
@@ -238,7 +239,7 @@ final class Takeover {
         if (reason.isPresent()) {
             throw new StepException(reason.get());
         }
-        boolean votes = before.report(address).filter(MemberStatus::votes).isPresent();
+        boolean votes = before.report(address).filter(SrvrResponse::votes).isPresent();
         environment.print("Stopping %s. %d of %d voters keep serving, and %s."
                 .formatted(
                         address,
@@ -250,9 +251,9 @@ final class Takeover {
         await(address + " has stopped", now -> now.report(address).isEmpty());
         command(Action.START, target, address);
         Ensemble started = await(address + " serves as " + target, now -> now.report(address)
-                .filter(report -> report.kind() == target && (report.isMember() || report.isStandalone()))
+                .filter(report -> ServerKind.of(report) == target && (report.isMember() || report.isStandalone()))
                 .isPresent());
-        if (started.report(address).filter(MemberStatus::isStandalone).isPresent()) {
+        if (started.report(address).filter(SrvrResponse::isStandalone).isPresent()) {
             throw new StepException(address + " has started as a standalone server. Check which zoo.cfg it reads");
         }
         if (target == ServerKind.APACHE) {
@@ -327,8 +328,8 @@ final class Takeover {
 
     /** Starts a server of the given kind again, unless one is still serving. */
     private boolean restore(Endpoint address, ServerKind kind) {
-        Optional<MemberStatus> now = environment.status(address);
-        if (now.filter(report -> report.kind() == kind).isPresent()) {
+        Optional<SrvrResponse> now = environment.status(address);
+        if (now.filter(report -> ServerKind.of(report) == kind).isPresent()) {
             return true;
         }
         try {
@@ -339,7 +340,7 @@ final class Takeover {
             await(address + " has stopped", each -> each.report(address).isEmpty());
             command(Action.START, kind, address);
             await(address + " serves as " + kind, each -> each.report(address)
-                    .filter(report -> report.kind() == kind)
+                    .filter(report -> ServerKind.of(report) == kind)
                     .isPresent());
             environment.print(address + " runs " + kind + " again.");
             return true;

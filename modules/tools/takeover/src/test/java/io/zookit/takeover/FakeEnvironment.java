@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,14 +87,14 @@ final class FakeEnvironment implements Environment {
     }
 
     @Override
-    public Optional<MemberStatus> status(Endpoint address) {
+    public Optional<SrvrResponse> status(Endpoint address) {
         return Optional.ofNullable(refusing.contains(address) ? null : running.get(address))
-                .map(kind -> new MemberStatus(
-                        kind,
-                        "3.9.5",
-                        mode(address),
-                        address.equals(leader) ? leaderZxid : ZXID,
-                        clients / running.size() + 1));
+                .map(kind -> new SrvrResponse("Zookeeper version: %s\nMode: %s\nZxid: 0x%x\nConnections: %s"
+                        .formatted(
+                                kind == ServerKind.ZOOKIT ? "3.9.5-zookit" : "3.9.5",
+                                mode(address),
+                                address.equals(leader) ? leaderZxid : ZXID,
+                                clients / running.size() + 1)));
     }
 
     @Override

@@ -70,7 +70,7 @@ class TakeoverTest {
         assertFalse(takeover.run(ServerKind.APACHE));
         assertTrue(printed().contains("Put these lines into its configuration: server.1="), printed());
         assertTrue(environment.addresses().stream()
-                .allMatch(each -> environment.status(each).orElseThrow().kind() == ServerKind.ZOOKIT));
+                .allMatch(each -> ServerKind.of(environment.status(each).orElseThrow()) == ServerKind.ZOOKIT));
     }
 
     @Test
@@ -127,7 +127,7 @@ class TakeoverTest {
         assertEquals(List.of(), environment.done, "nothing happens without an answer");
         environment.answering("zookit");
         assertTrue(takeover.startMissing());
-        assertEquals(ServerKind.ZOOKIT, environment.status(down).orElseThrow().kind());
+        assertEquals(ServerKind.ZOOKIT, ServerKind.of(environment.status(down).orElseThrow()));
         assertTrue(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(takeover.run(ServerKind.ZOOKIT));
     }
@@ -186,10 +186,10 @@ class TakeoverTest {
         assertEquals("START Apache ZooKeeper c", environment.done.get(environment.done.size() - 1));
         assertEquals(
                 ServerKind.ZOOKIT,
-                environment.status(Endpoint.of("b")).orElseThrow().kind());
+                ServerKind.of(environment.status(Endpoint.of("b")).orElseThrow()));
         assertEquals(
                 ServerKind.APACHE,
-                environment.status(Endpoint.of("c")).orElseThrow().kind());
+                ServerKind.of(environment.status(Endpoint.of("c")).orElseThrow()));
     }
 
     @Test
@@ -217,7 +217,7 @@ class TakeoverTest {
                 .addresses()
                 .forEach(address -> assertEquals(
                         ServerKind.APACHE,
-                        environment.status(address).orElseThrow().kind(),
+                        ServerKind.of(environment.status(address).orElseThrow()),
                         address.toString()));
     }
 
@@ -229,10 +229,10 @@ class TakeoverTest {
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals(
                 ServerKind.ZOOKIT,
-                environment.status(Endpoint.of("b")).orElseThrow().kind());
+                ServerKind.of(environment.status(Endpoint.of("b")).orElseThrow()));
         assertEquals(
                 ServerKind.APACHE,
-                environment.status(Endpoint.of("c")).orElseThrow().kind());
+                ServerKind.of(environment.status(Endpoint.of("c")).orElseThrow()));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
-import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.internal.LogFileSequence;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileLogReader implements LogReader {
     private final DiskCalls disk;
-    private final Supplier<List<LogFile>> log;
-    private final Consumer<LogFile> whenGone;
+    private final LogFileSequence<LogFile> log;
     private final MissingRecords missing;
     private final long afterZxid;
     private long lastZxid = Long.MIN_VALUE;
@@ -49,8 +48,7 @@ final class FileLogReader implements LogReader {
             MissingRecords missing,
             long afterZxid) {
         this.disk = disk;
-        this.log = log;
-        this.whenGone = whenGone;
+        this.log = new LogFileSequence<>(disk, log, whenGone);
         this.missing = missing;
         this.afterZxid = afterZxid;
     }
@@ -74,7 +72,7 @@ final class FileLogReader implements LogReader {
             if (step != LogCursor.Step.ENTRY) {
                 // Look up the next file first, and read the end offset of this file afterwards. The next file becomes
                 // visible only once the last entry of this file is visible, so no entry can be missed.
-                successor = successorOf(Objects.requireNonNull(current));
+                successor = log.successorOf(Objects.requireNonNull(current));
                 limit = limit();
                 step = entries.next(limit);
             }
@@ -92,12 +90,7 @@ final class FileLogReader implements LogReader {
     }
 
     private @Nullable LogCursor openFirst() {
-        LogFile first = null;
-        for (LogFile candidate : log.get()) {
-            if (first == null || missing.noneBetween(afterZxid, candidate.firstZxid())) {
-                first = candidate;
-            }
-        }
+        LogFile first = log.first(candidate -> missing.noneBetween(afterZxid, candidate.firstZxid()));
         return first == null ? null : open(first);
     }
 
@@ -117,15 +110,9 @@ final class FileLogReader implements LogReader {
             cursor = entries;
             return entries;
         } catch (NoSuchFileException gone) {
-            List<LogFile> all = log.get();
-            if (all.contains(next)) {
-                if (!PurgedFiles.wasPurged(disk, all.stream().map(LogFile::path).toList(), next.path())) {
-                    throw new CorruptStorageException(next.path() + " is missing", gone);
-                }
-                whenGone.accept(next);
-            }
+            log.dropPurged(next, gone);
             if (started) {
-                throw changed();
+                throw log.changed();
             }
             return openFirst();
         } catch (IOException e) {
@@ -153,9 +140,9 @@ final class FileLogReader implements LogReader {
         if (successor != null && missing.noneBetween(last, successor.firstZxid())) {
             return open(successor);
         }
-        if (!log.get().contains(ending)) {
+        if (!log.contains(ending)) {
             if (successor != null) {
-                throw changed();
+                throw log.changed();
             }
             return null;
         }
@@ -188,19 +175,6 @@ final class FileLogReader implements LogReader {
                     entries.problem() + ", and transactions are missing between " + Zxid.text(last) + " and "
                             + Zxid.text(next) + ", the first zxid of the next file");
         }
-    }
-
-    private static StorageException changed() {
-        return new StorageException("the log was purged or truncated during the read; retry the read", null);
-    }
-
-    private @Nullable LogFile successorOf(LogFile of) {
-        for (LogFile candidate : log.get()) {
-            if (candidate.firstZxid() > of.firstZxid()) {
-                return candidate;
-            }
-        }
-        return null;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.zookit.disk.DiskFile;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.RetiredLog;
 import io.zookit.disk.ValueFiles;
+import io.zookit.disk.internal.ArchiveSegments;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.ValueStore;
@@ -46,13 +47,7 @@ record FilesArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
         List<Segment> segments = new ArrayList<>();
         for (FileNames.Numbered name : FileNames.list(disk, log, FileNames.LOG)) {
             Path path = log.resolve(name.name());
-            try (DiskFile file = disk.open(path, DiskCalls.Access.READ)) {
-                segments.add(new Segment(name.zxid(), "files " + file.length() + " " + disk.writtenMillis(path)));
-            } catch (NoSuchFileException purged) {
-                // The file was deleted after the directory was listed.
-            } catch (IOException e) {
-                throw DiskFailure.ofRead("read", path, e);
-            }
+            ArchiveSegments.of(disk, "files", name.zxid(), path).ifPresent(segments::add);
         }
         return retired().segments(segments);
     }

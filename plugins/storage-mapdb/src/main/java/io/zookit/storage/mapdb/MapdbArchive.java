@@ -1,18 +1,16 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.DiskFailure;
-import io.zookit.disk.DiskFile;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.RetiredLog;
 import io.zookit.disk.ValueFiles;
+import io.zookit.disk.internal.ArchiveSegments;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -44,13 +42,7 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
     public List<Segment> segments() {
         List<Segment> segments = new ArrayList<>();
         for (long zxid : FileNames.zxids(disk, log, FileNames.LOG)) {
-            try (DiskFile file = disk.open(path(zxid), DiskCalls.Access.READ)) {
-                segments.add(new Segment(zxid, "mapdb " + file.length() + " " + disk.writtenMillis(path(zxid))));
-            } catch (NoSuchFileException purged) {
-                // The file was deleted after the directory was listed.
-            } catch (IOException e) {
-                throw DiskFailure.ofRead("read", path(zxid), e);
-            }
+            ArchiveSegments.of(disk, "mapdb", zxid, path(zxid)).ifPresent(segments::add);
         }
         return retired().segments(segments);
     }

@@ -1,7 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.PurgedFiles;
+import io.zookit.disk.internal.LogFileSequence;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentedLogReader implements LogReader {
     private final DiskCalls disk;
-    private final Supplier<List<LogSegment>> log;
-    private final Consumer<LogSegment> whenGone;
+    private final LogFileSequence<LogSegment> log;
     private final long afterZxid;
     private @Nullable LogSegment segment;
     private @Nullable DiskVolume volume;
@@ -40,8 +39,7 @@ final class SegmentedLogReader implements LogReader {
      */
     SegmentedLogReader(DiskCalls disk, Supplier<List<LogSegment>> log, Consumer<LogSegment> whenGone, long afterZxid) {
         this.disk = disk;
-        this.log = log;
-        this.whenGone = whenGone;
+        this.log = new LogFileSequence<>(disk, log, whenGone);
         this.afterZxid = afterZxid;
     }
 
@@ -72,12 +70,7 @@ final class SegmentedLogReader implements LogReader {
     }
 
     private @Nullable FrameCursor openFirst() {
-        LogSegment first = null;
-        for (LogSegment candidate : log.get()) {
-            if (first == null || candidate.continues(afterZxid)) {
-                first = candidate;
-            }
-        }
+        LogSegment first = log.first(candidate -> candidate.continues(afterZxid));
         return first == null ? null : open(first, first.index().startFor(afterZxid));
     }
 
@@ -88,15 +81,19 @@ final class SegmentedLogReader implements LogReader {
         try {
             opened = DiskVolume.open(disk, next.path(), DiskCalls.Access.READ);
         } catch (StorageException e) {
-            if (!(e.getCause() instanceof NoSuchFileException)) {
+            if (!(e.getCause() instanceof NoSuchFileException gone)) {
                 throw e;
             }
-            return afterMissing(next);
+            log.dropPurged(next, gone);
+            if (cursor != null) {
+                throw log.changed();
+            }
+            return openFirst();
         }
         volume = opened;
         length = opened.length();
         if (SegmentHeader.read(opened, next.firstZxid()).salt() != next.header().salt()) {
-            throw changed();
+            throw log.changed();
         }
         if (offset == SegmentHeader.BYTES) {
             lastZxid = next.header().previousZxid();
@@ -107,27 +104,12 @@ final class SegmentedLogReader implements LogReader {
         return frames;
     }
 
-    /** Starts with a later segment if a purge has deleted the first one. */
-    private @Nullable FrameCursor afterMissing(LogSegment gone) {
-        List<LogSegment> all = log.get();
-        if (all.contains(gone)) {
-            if (!PurgedFiles.wasPurged(disk, all.stream().map(LogSegment::path).toList(), gone.path())) {
-                throw new CorruptStorageException(gone.path() + " is missing");
-            }
-            whenGone.accept(gone);
-        }
-        if (cursor != null) {
-            throw changed();
-        }
-        return openFirst();
-    }
-
     /** Returns the cursor positioned at the next frame, or {@code null} if there is none yet. */
     private @Nullable FrameCursor nextFrame(FrameCursor frames) {
         LogSegment current = Objects.requireNonNull(segment);
         // Look up the next segment before reading the end offset of this one. The next segment becomes visible only
         // after the last frame of this segment, so no frame can be missed.
-        LogSegment successor = successorOf(current);
+        LogSegment successor = log.successorOf(current);
         long end = current.readableEnd();
         if (end > length) {
             length = Objects.requireNonNull(volume).length();
@@ -157,8 +139,8 @@ final class SegmentedLogReader implements LogReader {
     }
 
     private StorageException failureAt(LogSegment current, FrameCursor frames, @Nullable LogSegment successor) {
-        if (!log.get().contains(current)) {
-            return changed();
+        if (!log.contains(current)) {
+            return log.changed();
         }
         if (successor == null) {
             return damaged(current, frames, frames.problem());
@@ -172,21 +154,8 @@ final class SegmentedLogReader implements LogReader {
                                 + Zxid.text(successor.previousZxid()));
     }
 
-    private @Nullable LogSegment successorOf(LogSegment current) {
-        for (LogSegment candidate : log.get()) {
-            if (candidate.firstZxid() > current.firstZxid()) {
-                return candidate;
-            }
-        }
-        return null;
-    }
-
     private static CorruptStorageException damaged(LogSegment segment, FrameCursor frames, String problem) {
         return LogRecovery.damaged(segment, frames.offset(), problem);
-    }
-
-    private static StorageException changed() {
-        return new StorageException("the log was purged or truncated during the read; retry the read", null);
     }
 
     @Override

@@ -1,15 +1,16 @@
 package io.zookit.takeover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.status.SrvrResponse;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MemberStatusTest {
-    private static final String ANSWER = """
+class ServerKindTest {
+    private static final String RESPONSE = """
             Zookeeper version: 3.9.5-%s, built on 2026-01-01 00:00 UTC
             Latency min/avg/max: 0/0.0/0
             Connections: 12
@@ -18,18 +19,16 @@ class MemberStatusTest {
             Mode: follower
             """;
 
-    private static Optional<MemberStatus> parse(String text) {
-        return MemberStatus.of(new SrvrResponse(text));
-    }
-
     @Test
     void statusIdentifiesTheServerImplementation() {
-        assertEquals(
-                new MemberStatus(ServerKind.APACHE, "3.9.5-abcdef", "follower", 0xfffffffe00000001L, 12),
-                parse(ANSWER.formatted("abcdef")).orElseThrow());
-        assertEquals(
-                ServerKind.ZOOKIT,
-                parse(ANSWER.formatted("zookit-1")).orElseThrow().kind());
+        SrvrResponse apache = new SrvrResponse(RESPONSE.formatted("abcdef"));
+        assertTrue(apache.isServing());
+        assertEquals("3.9.5-abcdef", apache.version());
+        assertEquals("follower", apache.mode());
+        assertEquals(0xfffffffe00000001L, apache.zxid());
+        assertEquals(12, apache.connections());
+        assertEquals(ServerKind.APACHE, ServerKind.of(apache));
+        assertEquals(ServerKind.ZOOKIT, ServerKind.of(new SrvrResponse(RESPONSE.formatted("zookit-1"))));
     }
 
     @ParameterizedTest
@@ -40,7 +39,7 @@ class MemberStatusTest {
                 "srvr is not executed because it is not in the whitelist.",
                 "Zookeeper version: 3\nZxid: none\nMode: follower\nConnections: 1"
             })
-    void otherInputIsNotAService(String answer) {
-        assertEquals(Optional.empty(), parse(answer));
+    void otherInputIsNotAService(String response) {
+        assertFalse(new SrvrResponse(response).isServing());
     }
 }
