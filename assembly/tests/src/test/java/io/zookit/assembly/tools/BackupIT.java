@@ -219,10 +219,18 @@ class BackupIT {
         try (ApacheServer server = ApacheServer.start(directory.resolve("to"));
                 Client client = Client.connect(server.connectString())) {
             String restored =
-                    tool(0, "restore", "numbers", server.connectString()).text();
+                    tool(1, "restore", "numbers", server.connectString()).text();
             assertTrue(restored.contains("warning: The epoch was not raised"), restored);
             assertTrue(restored.contains("warning: 1 znodes did not get the backup's data version"), restored);
             assertContinues(client.zk(), 0, 0);
+            tool(
+                    0,
+                    "restore",
+                    "numbers",
+                    server.connectString(),
+                    "--overwrite",
+                    "--epoch-margin=0",
+                    "--version-margin=0");
         }
     }
 

@@ -1,7 +1,9 @@
 package io.zookit.backup;
 
 import io.zookit.client.Client;
+import io.zookit.client.ClientException;
 import io.zookit.client.SessionState;
+import io.zookit.client.subtree.ClientZnodeSession;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.ZnodePath;
 import java.io.IOException;
@@ -89,6 +91,7 @@ public final class Backup {
         Link link = new Link(result);
         try (ZnodeSpool spool = new ZnodeSpool(target);
                 Client client = connection.withoutChroot().open(link::changed)) {
+            AncestorAcls ancestors = readAncestors(client, top);
             ClientSource source = new ClientSource(client, connection, result);
             Set<String> excluded = connection.isWholeTree() ? Set.of(ZnodePath.CONFIG, RestorePaths.ROOT) : Set.of();
             BackupCapture capture = new BackupCapture(
@@ -96,7 +99,8 @@ public final class Backup {
                     top,
                     excluded,
                     spool,
-                    zxid -> new BackupWriter(target, new Header(zxid, clock.millis(), connection.servers(), top)),
+                    zxid -> new BackupWriter(
+                            target, new Header(zxid, clock.millis(), connection.servers(), top, ancestors)),
                     progress,
                     result::complete);
             client.later(() -> source.watch(top, capture::event, capture::begin));
@@ -105,6 +109,17 @@ public final class Backup {
             } finally {
                 await(stopped(client, source, capture));
             }
+        }
+    }
+
+    private AncestorAcls readAncestors(Client client, String top) {
+        try {
+            return AncestorAcls.read(new ClientZnodeSession(client), connection.toServer(top));
+        } catch (ClientException failure) {
+            if (failure.mayHaveHappened()) {
+                throw new ConnectionLostException();
+            }
+            throw RestoreTarget.failure(connection, failure, "No backup was written.");
         }
     }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * ZKBACKUP                 8 bytes
  * format version           4 bytes: 1 or 2
- * length, header           4 bytes, then zxid, time, source and top
+ * length, header           4 bytes, then zxid, time, source and top; optionally the absolute path of the top, and
+ *                          the ACL of each ancestor below the root, which readers may ignore
  * znodes                   zlib stream: a 4-byte length and a record for each znode, parents before children;
  *                          then the length -1, and 8 bytes each for the number of znodes and the bytes of data
  * ZKBACKED                 8 bytes

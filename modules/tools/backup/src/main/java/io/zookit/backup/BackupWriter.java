@@ -29,13 +29,13 @@ final class BackupWriter implements AutoCloseable {
     private long dataBytes;
 
     BackupWriter(Path target, Header header) throws IOException {
+        byte[] head = header.toBytes();
         this.target = target;
         this.header = header;
         this.unfinished = TemporaryFiles.beside(target);
         OutputStream out = new BufferedOutputStream(Files.newOutputStream(unfinished), BUFFER_BYTES);
         this.file = new DigestOutputStream(out, BackupFormat.checksum());
         DataOutputStream plain = new DataOutputStream(file);
-        byte[] head = header.toBytes();
         plain.write(BackupFormat.beginMark());
         plain.writeInt(BackupFormat.VERSION);
         plain.writeInt(head.length);

@@ -55,19 +55,33 @@ public final class Restore {
      */
     public RestoreSummary run(Path file, RestoreOptions options) throws IOException {
         BackupSummary summary = BackupReader.verify(file);
-        List<String> warnings = new ArrayList<>();
+        List<String> lostMargins = new ArrayList<>();
         PathMapping placement;
+        AncestorAcls ancestors;
+        SavedZnode top;
         try (BackupReader reader = BackupReader.open(file)) {
             placement = PathMapping.of(reader.header(), options, connection);
-            if (!reader.hasVersions()) {
-                warnings.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
+            if (!reader.hasVersions() && options.versionMargin() > 0) {
+                lostMargins.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
                         + " from versions may repeat.");
             }
-            if (options.only() != null && !contains(reader, placement.only())) {
+            ancestors = reader.header().ancestors();
+            top = reader.next();
+            if (top == null || (!top.path().equals(placement.only()) && !contains(reader, placement.only()))) {
                 throw new BackupException(placement.only() + " is not in the backup. " + NOTHING_WRITTEN);
             }
         }
 
+        String place = connection.toServer(placement.place());
+        List<SavedZnode> missing =
+                RestoreTarget.run(connection, NOTHING_WRITTEN, session -> ancestors.missingAbove(place, session));
+        if (options.withAcls()
+                && !top.acl().equals(Acl.OPEN_UNSAFE)
+                && !withoutAcl(missing).isEmpty()) {
+            throw new BackupException("The ancestors " + withoutAcl(missing)
+                    + " do not exist, and the backup has no ACLs for them. If they were open, any client could replace "
+                    + place + ". Create them with the ACLs that they need, and retry. " + NOTHING_WRITTEN);
+        }
         if (!options.overwriting()) {
             List<String> refusal = RestoreTarget.run(
                             connection, NOTHING_WRITTEN, session -> new Run(file, options, placement, session)
@@ -82,13 +96,20 @@ public final class Restore {
         try {
             // Raise the epoch before any znode is written, because an empty ensemble permits that without superuser
             // rights.
-            warnings.addAll(new EpochAdvance(connection, summary.zxid(), options).run());
+            lostMargins.addAll(new EpochAdvance(connection, summary.zxid(), options).run());
         } catch (ClientException failure) {
             throw RestoreTarget.failure(connection, failure, NOTHING_WRITTEN);
         }
         return RestoreTarget.run(connection, "The znodes written so far remain. " + REPEAT, session -> new Run(
                         file, options, placement, session)
-                .restore(summary, warnings));
+                .restore(summary, missing, lostMargins));
+    }
+
+    private static List<String> withoutAcl(List<SavedZnode> ancestors) {
+        return ancestors.stream()
+                .filter(znode -> znode.acl().isEmpty())
+                .map(SavedZnode::path)
+                .toList();
     }
 
     private static boolean contains(BackupReader reader, String path) throws IOException {
@@ -169,7 +190,8 @@ public final class Restore {
             }
         }
 
-        RestoreSummary restore(BackupSummary summary, List<String> warnings) throws IOException {
+        RestoreSummary restore(BackupSummary summary, List<SavedZnode> ancestors, List<String> lostMargins)
+                throws IOException {
             Report report = new Report(this::reported);
             SubtreeWriter writer = new SubtreeWriter(
                     session,
@@ -183,7 +205,8 @@ public final class Restore {
             Consumer<SavedZnode> write = options.overwriting() ? writer::write : writer::create;
             List<SavedZnode> root = new ArrayList<>();
             List<String> notes = new ArrayList<>();
-            warnings.addAll(createAncestorsOfBackup(writer));
+            ancestors.forEach(writer::createAncestor);
+            writer.flush();
             forEach((part, znode) -> {
                 switch (part) {
                     case ANCESTOR -> writer.createAncestor(znode);
@@ -207,9 +230,24 @@ public final class Restore {
             root.forEach(znode -> writer.write(options.overwriting() ? znode : keepRestrictedAcl(znode, notes)));
             writer.flush();
             notes.addAll(0, report.notes(REPEAT));
+            boolean marginsApplied = lostMargins.isEmpty()
+                    && (options.versionMargin() == 0 || report.versionWarnings().isEmpty());
+            List<String> warnings = new ArrayList<>(lostMargins);
             warnings.addAll(report.versionWarnings());
+            List<String> open = withoutAcl(ancestors).stream()
+                    .filter(createdAncestors::contains)
+                    .toList();
+            if (options.withAcls() && !open.isEmpty()) {
+                warnings.add("The backup has no ACLs for the ancestors " + open
+                        + ", so they are open to everyone, like the top of the backup.");
+            }
             return new RestoreSummary(
-                    summary, report.count(Action.CREATE), overwritten, List.copyOf(notes), List.copyOf(warnings));
+                    summary,
+                    report.count(Action.CREATE),
+                    overwritten,
+                    List.copyOf(notes),
+                    List.copyOf(warnings),
+                    marginsApplied);
         }
 
         private void reported(Action action, String path) {
@@ -245,19 +283,6 @@ public final class Restore {
                     ? List.of(saved.path() + " did not get the backup's " + (lacksAcl ? "ACL" : "data")
                             + ", because the target holds other znodes. " + REPEAT)
                     : List.of();
-        }
-
-        /** Creates the ancestors that the backup does not contain, and returns a warning about their ACLs. */
-        private List<String> createAncestorsOfBackup(SubtreeWriter writer) {
-            String place = connection.toServer(placement.place());
-            for (int end = place.indexOf('/', 1); end > 0; end = place.indexOf('/', end + 1)) {
-                writer.createAncestor(SavedZnode.persistent(place.substring(0, end), null, Acl.OPEN_UNSAFE, 0));
-            }
-            writer.flush();
-            return createdAncestors.isEmpty() || !options.withAcls()
-                    ? List.of()
-                    : List.of("The backup lacks the ancestors " + createdAncestors + ", so they were created open to"
-                            + " everyone. Set their ACLs, or any client can replace their children.");
         }
 
         private List<String> raiseCounters() throws IOException {

@@ -11,6 +11,12 @@ import java.util.List;
  * @param notes differences between the restored znodes and the backup
  * @param warnings reasons why zxids or data versions of the original ensemble may repeat, and ancestors that were
  *     created without an ACL
+ * @param marginsApplied whether zxids and data versions have the requested margins
  */
 public record RestoreSummary(
-        BackupSummary backup, long created, long overwritten, List<String> notes, List<String> warnings) {}
+        BackupSummary backup,
+        long created,
+        long overwritten,
+        List<String> notes,
+        List<String> warnings,
+        boolean marginsApplied) {}

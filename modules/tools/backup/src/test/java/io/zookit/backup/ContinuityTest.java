@@ -2,6 +2,7 @@ package io.zookit.backup;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -204,12 +205,12 @@ class ContinuityTest {
     @Test
     void aRootThatIsNotRestoredIsReportedIfItDiffers() throws IOException {
         znodes.create("/in-use", null, CreateMode.PERSISTENT);
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, Acl.OPEN_UNSAFE, 0)));
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, Acl.OPEN_UNSAFE, 0)), Map.of());
         assertEquals(List.of(), restore(DEFAULTS).notes());
         write(0);
         assertOne("/ did not get the backup's data", restore(DEFAULTS).notes());
 
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)));
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of());
         assertOne("/ did not get the backup's ACL", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
         assertEquals(List.of(), restore(DEFAULTS).notes());
@@ -218,14 +219,14 @@ class ContinuityTest {
     @Test
     void anEmptyTargetKeepsTheRestrictedAclOfItsRoot() throws IOException {
         List<Acl> withoutDelete = List.of(new Acl(Permissions.ALL & ~Permissions.DELETE, Id.ANYONE));
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, withoutDelete, 0)));
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, withoutDelete, 0)), Map.of());
         assertEquals(List.of(), restore(DEFAULTS).notes());
         write(0);
         assertEquals(List.of(), restore(DEFAULTS).notes());
         assertArrayEquals(bytes("data"), znodes.get("/").bytes());
 
         // An open root would get this ACL without a note.
-        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)));
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of());
         assertOne("because it has a restricted one", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
         assertEquals(List.of(), restore(DEFAULTS).notes());
@@ -234,9 +235,39 @@ class ContinuityTest {
     @Test
     void ancestorsThatAreCreatedOpenAreReported() throws IOException {
         znodes.create("/app", null, CreateMode.PERSISTENT);
-        BackupExport.write(file, 0, 0, List.of(znode("/app/a/b/config", 0, 0)));
+        BackupExport.write(file, 0, 0, List.of(znode("/app/a/b/config", 0, 0)), Map.of());
         assertOne("[/app/a, /app/a/b]", restore(DEFAULTS).warnings());
         assertEquals(List.of(), restore(OVERWRITE).warnings());
+    }
+
+    @Test
+    void missingAncestorsGetTheAclsThatTheyHad() throws IOException {
+        List<String> paths = List.of("/a", "/a/b", "/a/b/config");
+        List<List<Acl>> acls = List.of(Acl.OPEN_UNSAFE, WITHOUT_ADMIN, Acl.OPEN_UNSAFE);
+        for (int i = 0; i < paths.size(); i++) {
+            znodes.create(paths.get(i), null, CreateMode.PERSISTENT, acls.get(i), 0);
+        }
+        backUp(server.connectString() + "/a/b/config");
+        List.of("/a/b/config", "/a/b", "/a").forEach(path -> znodes.delete(path, Client.ANY_VERSION));
+
+        RestoreSummary summary = restore(new RestoreOptions("/a/b/config", null, true, false, 0));
+        assertEquals(List.of(), summary.warnings());
+        assertTrue(summary.marginsApplied());
+        assertEquals(
+                acls,
+                paths.stream()
+                        .map(path -> Client.await(client.accessList(path)).entries())
+                        .toList());
+    }
+
+    @Test
+    void aProtectedSubtreeIsNotRestoredBelowAncestorsWithUnknownAcls() throws IOException {
+        BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/a/config", null, WITHOUT_ADMIN, 0)), Map.of());
+        BackupException refused = assertThrows(BackupException.class, () -> restore(DEFAULTS));
+        assertOne("[/a] do not exist", List.of(refused.getMessage()));
+        assertEquals(List.of("zookeeper"), znodes.children("/"));
+        znodes.create("/a", null, CreateMode.PERSISTENT);
+        assertEquals(1, restore(DEFAULTS).created());
     }
 
     @Test
@@ -349,6 +380,7 @@ class ContinuityTest {
         assertEquals(9, summary.backup().znodes());
         assertEquals(List.of(), summary.notes());
         assertOne("has no data versions", summary.warnings());
+        assertFalse(summary.marginsApplied());
         assertArrayEquals(bytes("hello"), znodes.get("/app").bytes());
         assertNull(znodes.get("/app/queue").bytes());
         assertEquals(

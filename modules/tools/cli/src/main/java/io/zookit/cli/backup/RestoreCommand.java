@@ -112,7 +112,11 @@ public final class RestoreCommand extends ToolCommand {
         summary.notes().forEach(note -> out.println("note: " + note));
         out.flush();
         summary.warnings().forEach(warning -> line.getErr().println("warning: " + warning));
+        if (!summary.marginsApplied()) {
+            line.getErr()
+                    .println("If no application relies on these values, pass --epoch-margin 0 --version-margin 0.");
+        }
         line.getErr().flush();
-        return summary.notes().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+        return (summary.notes().isEmpty() && summary.marginsApplied()) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 }

@@ -9,11 +9,13 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
+import io.zookit.subtree.SavedZnode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +60,10 @@ public final class ExportCommand extends HistoryQueryCommand {
                     file,
                     subtree.zxid(),
                     System.currentTimeMillis(),
-                    znodes.stream().map(PastZnode::saved).toList());
+                    znodes.stream().map(PastZnode::saved).toList(),
+                    subtree.ancestors().values().stream()
+                            .map(PastZnode::saved)
+                            .collect(Collectors.toMap(SavedZnode::path, SavedZnode::acl)));
             out.println("exported: " + BackupText.of(summary));
         } catch (IOException unwritable) {
             throw new ToolException(file + " cannot be written: " + unwritable);
