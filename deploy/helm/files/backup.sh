@@ -6,6 +6,8 @@
 #   backup.sh rclone REMOTE:PATH      stores it with rclone
 #
 # The stored file is named $BACKUP_PREFIX-TIME.zkb. Once it is complete, all but the newest $BACKUP_KEEP files of this form are deleted.
+# An ensemble that has lost its data must not displace its own backups. So an empty backup is named $BACKUP_PREFIX-empty.zkb and deletes nothing, and
+# no file is deleted whose zxid is above the new one's.
 set -eu
 export LC_ALL=C
 staged="${TMPDIR:-/tmp}/backup.zkb"
@@ -45,7 +47,22 @@ take() {
     export CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:-} -Dzookeeper.ssl.trustStore.location=$BACKUP_TLS_DIRECTORY/tls.crt"
   fi
   zkTool.sh backup "$1" "$staged"
-  zkTool.sh verify "$staged"
+  summary="$(zkTool.sh verify "$staged")" || { echo "$summary" >&2; exit 1; }
+  echo "$summary"
+  case "$summary" in
+    # These are /, /zookeeper and /zookeeper/quota.
+    *": 3 znodes, 0 bytes of data") touch "$staged.empty" ;;
+    *) rm -f "$staged.empty" ;;
+  esac
+}
+
+# Prints the zxid in the header of a backup file, or 0 for any other file.
+zxid_of() {
+  if [ "$(head -c 8 "$1")" = ZKBACKUP ]; then
+    echo "$((0x0$(od -An -v -tx1 -j16 -N8 "$1" | tr -d ' \n')))"
+  else
+    echo 0
+  fi
 }
 
 volume_put() {
@@ -57,6 +74,7 @@ volume_put() {
   sync -f "$target"
 }
 volume_list() { ls "$target"; }
+volume_header() { head -c 24 "$target$1"; }
 volume_delete() { rm "$target$1"; }
 
 # rclone makes a file visible only when it is complete. By default it first tries to create the bucket, which most keys may not do. That step is kept
@@ -71,6 +89,7 @@ rclone_put() {
   rclone copyto "$staged" "$target$1"
 }
 rclone_list() { rclone lsf --files-only "$target"; }
+rclone_header() { rclone cat --head 24 "$target$1"; }
 rclone_delete() { rclone deletefile "$target$1"; }
 
 store() {
@@ -78,6 +97,11 @@ store() {
     *[:/]) target="$2" ;;
     *) target="$2/" ;;
   esac
+  if [ -e "$staged.empty" ]; then
+    "${1}_put" "$BACKUP_PREFIX-empty.zkb"
+    echo "Stored $target$BACKUP_PREFIX-empty.zkb. The ensemble is empty, so all other backups are kept"
+    return
+  fi
   name="$BACKUP_PREFIX-$(date -u +%Y%m%dT%H%M%SZ).zkb"
   "${1}_put" "$name"
   echo "Stored $target$name"
@@ -85,6 +109,11 @@ store() {
   # The new backup is kept even if a wrong clock has given others a later time.
   expired="$(printf '%s\n' "$files" | grep -Ex "$BACKUP_PREFIX-[0-9]{8}T[0-9]{6}Z\.zkb" | grep -Fvx "$name" | sort -r | tail -n "+$BACKUP_KEEP")"
   for file in $expired; do
+    "${1}_header" "$file" > "$staged.header"
+    if [ "$(zxid_of "$staged.header")" -gt "$(zxid_of "$staged")" ]; then
+      echo "Kept $target$file, because it is ahead of the ensemble. Restore it, or delete it" >&2
+      continue
+    fi
     "${1}_delete" "$file"
     echo "Deleted $target$file"
   done

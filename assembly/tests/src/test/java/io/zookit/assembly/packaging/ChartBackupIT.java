@@ -9,6 +9,8 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Documents;
 import io.zookit.assembly.fixture.Hosts;
 import io.zookit.assembly.fixture.Running;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -25,8 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class ChartBackupIT {
     private static final String EXPIRED = "prod_zookit-20010101T000000Z.zkb";
+    private static final String AHEAD = "prod_zookit-20000101T000000Z.zkb";
     private static final Set<String> KEPT =
-            Set.of("prod_zookit-20020101T000000Z.zkb", "prod_zookit-2-20000101T000000Z.zkb", "notes.txt");
+            Set.of(AHEAD, "prod_zookit-20020101T000000Z.zkb", "prod_zookit-2-20000101T000000Z.zkb", "notes.txt");
 
     @TempDir
     Path directory = Path.of("");
@@ -66,12 +69,17 @@ class ChartBackupIT {
 
             pod.start();
             pod.awaitMode("Mode: standalone");
+            runJob(hosts, chart);
+            assertTrue(Files.exists(backups.resolve(EXPIRED)));
+            Files.delete(backups.resolve("prod_zookit-empty.zkb"));
+
+            byte[] laterZxid = ByteBuffer.allocate(24)
+                    .put("ZKBACKUP".getBytes(StandardCharsets.US_ASCII))
+                    .putLong(16, 0x5_0000_0000L)
+                    .array();
+            Files.write(backups.resolve(AHEAD), laterZxid);
             pod.client("create", "/kept", "precious");
-            for (String step : List.of("initContainers", "containers")) {
-                try (Running container = run(hosts, chart, step)) {
-                    assertEquals(0, container.exitCode(), container::text);
-                }
-            }
+            runJob(hosts, chart);
             TreeSet<String> names = new TreeSet<>();
             Distribution.list(backups)
                     .forEach(file -> names.add(file.getFileName().toString()));
@@ -116,6 +124,14 @@ class ChartBackupIT {
                 assertEquals(0, store.exitCode(), store::text);
             }
             assertEquals(List.of("content"), bucket.contents());
+        }
+    }
+
+    private void runJob(Hosts hosts, Chart chart) throws Exception {
+        for (String step : List.of("initContainers", "containers")) {
+            try (Running container = run(hosts, chart, step)) {
+                assertEquals(0, container.exitCode(), container::text);
+            }
         }
     }
 
