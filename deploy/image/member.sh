@@ -69,14 +69,15 @@ voting_lines() {
   ask conf | sed -n '/^server\.[0-9]*=[^;]*:participant/p'
 }
 
-# Their numbers.
-voters() {
-  voting_lines | sed 's/^server\.\([0-9]*\)=.*/\1/'
-}
-
-quorum() {
-  echo "$(($1 / 2 + 1)) of $1"
-}
+# Runs a command of PodMain. It ends at once, so that the pod has no second resident JVM.
+pod_command() (
+  set +eu +o pipefail
+  ZOOBINDIR="$bin"
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  . "$bin/zkEnv.sh" >&2 < /dev/null
+  exec "$JAVA" -Xmx16m -XX:+UseSerialGC -Xint -XX:-UsePerfData -Xlog:disable -cp "$(printf '%s:' "$ZOOLIBDIR"/zookit-{launchers,wire}-*.jar)" \
+    io.zookit.launchers.PodMain "$@"
+)
 
 is_enabled() {
   local value
@@ -144,22 +145,6 @@ super_password() {
   fi
 }
 
-# Prints the hash of a digest identity, by the algorithm of the server.
-hash_of() {
-  local algorithm program
-  algorithm="$(ZOOCFGDIR="$ZOO_MEMBER_CONFIG" configured DigestAuthenticationProvider.digestAlg)"
-  program="${algorithm//-/}"
-  case "${program,,}" in
-    "" | sha) program=sha1sum ;;
-    md5 | sha1 | sha224 | sha256 | sha384 | sha512) program="${program,,}sum" ;;
-    *)
-      echo "Cannot compute the superuser's digest with $algorithm, so scaling and backups cannot log in. Use SHA-256 or SHA-512" >&2
-      program=sha1sum
-      ;;
-  esac
-  printf '%b' "$(printf '%s' "$1" | "$program" | cut -d ' ' -f 1 | sed 's/../\\x&/g')" | base64 | tr -d '\n'
-}
-
 # How many members there are, this one among them.
 size() {
   local size
@@ -169,14 +154,17 @@ size() {
 }
 
 write_configuration() {
-  local place size
+  local place size algorithm digest
   size="$(size)"
+  algorithm="$(ZOOCFGDIR="$ZOO_MEMBER_CONFIG" configured DigestAuthenticationProvider.digestAlg)"
+  digest="$(printf %s "super:$(< "$password_file")" | pod_command digest "${algorithm:-SHA1}")" ||
+    echo "Cannot compute the superuser's digest, so scaling and backups cannot log in. Set digestAlg to an algorithm of the JDK" >&2
   cat "$ZOO_MEMBER_CONFIG/zoo.cfg"
   echo
   echo "dataDir=$data"
   [ -z "${ZOO_DATA_LOG_DIR:-}" ] || echo "dataLogDir=$ZOO_DATA_LOG_DIR"
   echo "reconfigEnabled=true"
-  echo "DigestAuthenticationProvider.superDigest=super:$(hash_of "super:$(< "$password_file")")"
+  [ -z "$digest" ] || echo "DigestAuthenticationProvider.superDigest=$digest"
   for ((place = 0; place < size; place++)); do
     line "$place" participant
   done
@@ -305,7 +293,7 @@ join() {
     [ -n "$counted" ] || continue
     own="$(sed -n "s/^server\.$id=//p" <<< "$counted")"
     if [ -z "$own" ]; then
-      echo "server $id joins: after this step the quorum is $(quorum "$(($(wc -l <<< "$counted") + 1))") servers"
+      echo "server $id joins the ensemble"
     elif is_for_clients_at "$own" "$client"; then
       return 0
     else
@@ -325,12 +313,12 @@ is_for_clients_at() {
 
 # How many members the StatefulSet is to have; nothing when that cannot be asked.
 wanted() {
-  local host="${KUBERNETES_SERVICE_HOST:-}"
+  local host="${KUBERNETES_SERVICE_HOST:-}" scale
   [ -r "$account/token" ] || return 0
   case "$host" in *:*) host="[$host]" ;; esac
-  wget -q -T 5 -t 2 -O - --ca-certificate="$account/ca.crt" --header="Authorization: Bearer $(< "$account/token")" \
-    "https://$host:$KUBERNETES_SERVICE_PORT/apis/apps/v1/namespaces/$(< "$account/namespace")/statefulsets/${name%-*}/scale" \
-    | tr -d ' \n' | sed -n 's/.*"spec":{"replicas":\([0-9]*\).*/\1/p' || true
+  scale="$(wget -q -T 5 -t 2 -O - --ca-certificate="$account/ca.crt" --header="Authorization: Bearer $(< "$account/token")" \
+    "https://$host:$KUBERNETES_SERVICE_PORT/apis/apps/v1/namespaces/$(< "$account/namespace")/statefulsets/${name%-*}/scale")" || return 0
+  pod_command replicas <<< "$scale" || true
 }
 
 # Prints the highest ordinal of a pod that is a voter or an observer. Members outside the StatefulSet are ignored.
@@ -400,11 +388,11 @@ leave_for_good() {
   local counted try
   stop_joining
   for try in 1 2 3 4 5 6 7 8 9 10; do
-    counted="$(voters)"
-    if [ -n "$counted" ] && ! grep -qx "$id" <<< "$counted"; then
+    counted="$(voting_lines)"
+    if [ -n "$counted" ] && ! grep -q "^server\.$id=" <<< "$counted"; then
       return 0
     fi
-    echo "server $id leaves: after this step the quorum is $(quorum "$(($(wc -l <<< "$counted") - 1))") servers"
+    echo "server $id leaves the ensemble"
     # The pod ends in any case. The leader still rejects a membership without a quorum.
     if tool member remove --force "$id"; then
       return 0
@@ -424,61 +412,8 @@ ready() {
   page "$1" /readyz | head -n 1 | grep -q ' 200 '
 }
 
-# How many voters there are: the first member that answers knows it. After an upgrade that has failed half way the configuration does not.
-count_voters() {
-  local place voters
-  for ((place = 0; place < $1; place++)); do
-    voters="$(page "$place" /metrics | sed -n 's/^quorum_size \([0-9]*\).*/\1/p')"
-    if [ "${voters:-0}" -gt 1 ]; then
-      echo "$voters"
-      return 0
-    fi
-  done
-}
-
-# Each step of a change of the size, and whether those that serve are a quorum after it.
 check() {
-  local size="$1" before count place here=() serving=0
-  before="$(cat "$ZOO_MEMBER_CONFIG/members" 2> /dev/null || echo "$size")"
-  count="$(count_voters "$before")"
-  before="${count:-$before}"
-  if [ "$size" = "$before" ] || [ "$size" = 0 ] || [ "$before" = 0 ]; then
-    echo "the membership is unchanged"
-    return 0
-  fi
-  if [ "$size" = 1 ]; then
-    echo "an ensemble of $before cannot shrink to a standalone server: keep 3 members, or restore a backup into a new release" >&2
-    return 1
-  fi
-  for ((place = 0; place < before; place++)); do
-    here[place]=1
-    if ! ready "$place"; then
-      here[place]=0
-      echo "server $((first + place)) does not serve" >&2
-    fi
-    serving=$((serving + here[place]))
-  done
-  enough "$serving" "$before" || return 1
-  count="$before"
-  while [ "$count" != "$size" ]; do
-    if [ "$size" -gt "$count" ]; then
-      echo "server $((first + count)) joins: after this step the quorum is $(quorum "$((count + 1))") servers"
-      serving=$((serving + 1))
-      count=$((count + 1))
-    else
-      count=$((count - 1))
-      echo "server $((first + count)) leaves: after this step the quorum is $(quorum "$count") servers"
-      serving=$((serving - here[count]))
-    fi
-    enough "$serving" "$count" || return 1
-  done
-}
-
-enough() {
-  if [ "$1" -lt $(($2 / 2 + 1)) ]; then
-    echo "only $1 of $2 members are serving, so nothing is changed: restore the other members first" >&2
-    return 1
-  fi
+  pod_command check "$(cat "$ZOO_MEMBER_CONFIG/members" 2> /dev/null || echo "$1")" "$1" "$first" "http://${name%-*}-{}.$ZOO_MEMBER_DOMAIN:$health"
 }
 
 case "${1:-}" in

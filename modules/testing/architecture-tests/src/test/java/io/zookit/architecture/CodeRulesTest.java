@@ -47,6 +47,7 @@ class CodeRulesTest {
             "io.zookit.takeover.Main",
             "io.zookit.shell.Main",
             "io.zookit.launchers.Tools",
+            "io.zookit.launchers.PodMain",
             "io.zookit.launchers.ServerStatusMain",
             "io.zookit.launchers.ServerStatusMain$Tls",
             "io.zookit.tck.ServerProcess",

@@ -14,10 +14,15 @@ public final class DigestAuthenticationProvider {
 
     /** Prints {@code user:password->user:digest} for each argument {@code user:password}. */
     public static void main(String[] args) throws NoSuchAlgorithmException {
+        String algorithm = System.getProperty("zookeeper.DigestAuthenticationProvider.digestAlg", "SHA1");
         for (String arg : args) {
-            byte[] digest = MessageDigest.getInstance("SHA1").digest(arg.getBytes(StandardCharsets.UTF_8));
-            String user = arg.contains(":") ? arg.substring(0, arg.indexOf(':')) : arg;
-            System.out.println(arg + "->" + user + ":" + Base64.getEncoder().encodeToString(digest));
+            System.out.println(arg + "->" + generateDigest(arg, algorithm));
         }
+    }
+
+    /** Returns {@code user:digest} for {@code user:password}. */
+    public static String generateDigest(String credentials, String algorithm) throws NoSuchAlgorithmException {
+        byte[] digest = MessageDigest.getInstance(algorithm).digest(credentials.getBytes(StandardCharsets.UTF_8));
+        return credentials.split(":", 2)[0] + ":" + Base64.getEncoder().encodeToString(digest);
     }
 }
