@@ -10,14 +10,10 @@ import java.util.stream.Stream;
  * The {@code dump} command, which lists the expiry times of sessions and connections and the ephemeral znodes of each
  * session.
  */
-final class DumpCommand implements FourLetterCommand {
-    @Override
-    public String name() {
-        return "dump";
-    }
+final class DumpCommand {
+    private DumpCommand() {}
 
-    @Override
-    public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+    static Stream<String> dump(ServerFacts facts) {
         return Stream.concat(sessions(facts), Stream.concat(ephemerals(facts), connections(facts)));
     }
 

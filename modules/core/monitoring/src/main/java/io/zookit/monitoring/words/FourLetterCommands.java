@@ -7,6 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The registry of four-letter commands, with the whitelist applied. Thread-safe. */
 public final class FourLetterCommands {
@@ -28,34 +32,42 @@ public final class FourLetterCommands {
      */
     public FourLetterCommands(Set<String> allowed) {
         boolean all = allowed.contains(EVERY_WORD);
-        for (FourLetterCommand command : answered()) {
+        for (FourLetterCommand command : commands()) {
             String name = command.name();
-            boolean answers = all || name.equals(ALWAYS_ALLOWED) || allowed.contains(name);
-            byCode.put(code(name), answers ? command : ConstantCommand.forbidden(command));
+            boolean enabled = all || name.equals(ALWAYS_ALLOWED) || allowed.contains(name);
+            byCode.put(code(name), enabled ? command : forbidden(name));
         }
-        byCode.put(code(MemberStatus.COMMAND), new MembCommand(all || allowed.contains(MemberStatus.COMMAND)));
+        // zkTool.sh status and the other members need this command, so the whitelist only decides on its details.
+        boolean trusted = all || allowed.contains(MemberStatus.COMMAND);
+        byCode.put(code(MemberStatus.COMMAND), always(MemberStatus.COMMAND, facts -> facts.memberStatus(trusted)
+                .format()));
     }
 
-    private List<FourLetterCommand> answered() {
+    private List<FourLetterCommand> commands() {
         return List.of(
-                new ConfCommand(),
-                new ConsCommand(),
-                new CrstCommand(),
-                new DirsCommand(),
-                new DumpCommand(),
-                new EnviCommand(),
-                traces.gtmk(),
-                new HashCommand(),
-                new IsroCommand(),
-                new MntrCommand(),
-                new ConstantCommand("ruok", "imok"),
-                new SrstCommand(),
-                new SrvrCommand(),
-                new StatCommand(),
+                withMachineFacts("conf", FourLetterCommands::configuration),
+                whileServing(
+                        "cons", facts -> endWithBlankLine(facts.connections().map(ConnectionFacts::detailed))),
+                reset("crst", ServerFacts::resetConnections, "Connection stats reset.\n"),
+                withMachineFacts("dirs", (facts, machine) -> directorySizes(machine)),
+                whileServing("dump", DumpCommand::dump),
+                new Row(
+                        "envi",
+                        /* needsLeader= */ false,
+                        /* needsMachineFacts= */ true,
+                        FourLetterCommands::environment),
+                always("gtmk", facts -> Long.toString(traces.value())),
+                whileServing("hash", FourLetterCommands::digests),
+                always("isro", FourLetterCommands::writability),
+                withMachineFacts("mntr", MntrCommand::mntr),
+                always("ruok", facts -> "imok"),
+                reset("srst", ServerFacts::resetServer, "Server stats reset.\n"),
+                whileServing("srvr", SrvrCommand::srvr),
+                whileServing("stat", SrvrCommand::stat),
                 traces.stmk(),
-                new WchcCommand(),
-                new WchpCommand(),
-                new WchsCommand());
+                whileServing("wchc", FourLetterCommands::watchesBySession),
+                whileServing("wchp", FourLetterCommands::watchesByPath),
+                whileServing("wchs", FourLetterCommands::watchTotals));
     }
 
     /** Returns the mask used by {@code gtmk} and {@code stmk}. Only the state thread may access it. */
@@ -84,5 +96,93 @@ public final class FourLetterCommands {
             throw new IllegalArgumentException("no four-letter command has the code " + code);
         }
         return command;
+    }
+
+    // ---- kinds of commands
+
+    private record Row(
+            String name,
+            boolean needsLeader,
+            boolean needsMachineFacts,
+            BiFunction<ServerFacts, MachineFacts, Stream<String>> response)
+            implements FourLetterCommand {
+        @Override
+        public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+            return response.apply(facts, machine);
+        }
+    }
+
+    private static Row always(String name, Function<ServerFacts, String> response) {
+        return new Row(name, false, false, (facts, machine) -> Stream.of(response.apply(facts)));
+    }
+
+    private static Row whileServing(String name, Function<ServerFacts, Stream<String>> response) {
+        return new Row(name, true, false, (facts, machine) -> response.apply(facts));
+    }
+
+    private static Row withMachineFacts(String name, BiFunction<ServerFacts, MachineFacts, Stream<String>> response) {
+        return new Row(name, true, true, response);
+    }
+
+    private static Row reset(String name, Consumer<ServerFacts> action, String response) {
+        return whileServing(name, facts -> {
+            action.accept(facts);
+            return Stream.of(response);
+        });
+    }
+
+    /** The message is identical to ZooKeeper's, because tools compare the whole response. */
+    private static Row forbidden(String name) {
+        return always(name, facts -> name + " is not executed because it is not in the whitelist.\n");
+    }
+
+    // ---- responses
+
+    private static Stream<String> configuration(ServerFacts facts, MachineFacts machine) {
+        String members = facts.membership();
+        Stream<String> lines = TextFormats.lines(machine.configuration());
+        return members == null ? lines : Stream.concat(lines, Stream.of("membership: \n", members));
+    }
+
+    private static Stream<String> directorySizes(MachineFacts machine) {
+        return Stream.of("datadir_size: " + machine.snapshotBytes() + "\nlogdir_size: " + machine.logBytes() + "\n");
+    }
+
+    private static Stream<String> environment(ServerFacts facts, MachineFacts machine) {
+        Stream<String> version = Stream.of("Environment:\n", "zookeeper.version=" + facts.version() + "\n");
+        return Stream.concat(version, TextFormats.lines(machine.environment()));
+    }
+
+    private static Stream<String> digests(ServerFacts facts) {
+        return facts.digests().stream().map(at -> Long.toHexString(at.zxid()) + ": " + at.digest() + "\n");
+    }
+
+    private static String writability(ServerFacts facts) {
+        String writable = facts.serves() ? "rw" : "null";
+        return facts.readsOnly() ? "ro" : writable;
+    }
+
+    private static Stream<String> watchesBySession(ServerFacts facts) {
+        return endWithBlankLine(facts.watchesBySession()
+                .flatMap(watches -> Stream.concat(
+                        Stream.of(TextFormats.session(watches.sessionId()) + "\n"),
+                        watches.paths().stream().map(path -> "\t" + TextFormats.path(path) + "\n"))));
+    }
+
+    private static Stream<String> watchesByPath(ServerFacts facts) {
+        return endWithBlankLine(facts.watchesByPath()
+                .flatMap(watches -> Stream.concat(
+                        Stream.of(TextFormats.path(watches.path()) + "\n"),
+                        watches.sessionIds().stream().map(id -> "\t" + TextFormats.session(id) + "\n"))));
+    }
+
+    private static Stream<String> watchTotals(ServerFacts facts) {
+        ServerFacts.WatchTotals totals = facts.watchTotals();
+        return Stream.of(totals.watchers() + " connections watching " + totals.paths() + " paths\nTotal watches:"
+                + totals.watches() + "\n");
+    }
+
+    private static Stream<String> endWithBlankLine(Stream<String> lines) {
+        return Stream.concat(lines, Stream.of("\n"));
     }
 }

@@ -12,19 +12,10 @@ import org.jspecify.annotations.Nullable;
  * combined. A summary has the prefixes {@code avg_}, {@code min_}, {@code max_}, {@code cnt_} and {@code sum_}, and
  * some have {@code p50_} to {@code p999_}. Summaries cover the time since startup or the last {@code srst}.
  */
-final class MntrCommand implements FourLetterCommand {
-    @Override
-    public String name() {
-        return "mntr";
-    }
+final class MntrCommand {
+    private MntrCommand() {}
 
-    @Override
-    public boolean needsMachineFacts() {
-        return true;
-    }
-
-    @Override
-    public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+    static Stream<String> mntr(ServerFacts facts, MachineFacts machine) {
         Stream<String> who = Stream.concat(
                 Stream.of("zk_version\t" + facts.version() + "\n", "zk_server_state\t" + facts.mode() + "\n"),
                 Stream.of(place(facts, machine.ensemble())));

@@ -3,26 +3,26 @@ package io.zookit.monitoring.words;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The {@code srvr} command, which prints a summary of the server statistics. */
-final class SrvrCommand implements FourLetterCommand {
-    @Override
-    public String name() {
-        return "srvr";
-    }
+/** The {@code srvr} command, which summarizes the server statistics, and {@code stat}, which also lists the connections. */
+final class SrvrCommand {
+    private SrvrCommand() {}
 
-    @Override
-    public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+    static Stream<String> srvr(ServerFacts facts) {
         return Stream.of(head(facts), numbers(facts));
     }
 
-    /** Formats the header, which {@code stat} also prints. */
-    static String head(ServerFacts facts) {
+    static Stream<String> stat(ServerFacts facts) {
+        Stream<String> version = Stream.of(head(facts) + "Clients:\n");
+        Stream<String> numbers = Stream.of("\n").map(empty -> empty + numbers(facts));
+        return Stream.concat(version, Stream.concat(facts.connections().map(ConnectionFacts::brief), numbers));
+    }
+
+    private static String head(ServerFacts facts) {
         String readOnly = facts.readsOnly() ? "READ-ONLY mode; serving only read-only clients\n" : "";
         return "Zookeeper version: " + facts.version() + "\n" + readOnly;
     }
 
-    /** Formats the statistics, which {@code stat} also prints. */
-    static String numbers(ServerFacts facts) {
+    private static String numbers(ServerFacts facts) {
         ServerFacts.Latency latency = facts.latency();
         return "Latency min/avg/max: " + latency.min() + "/" + TextFormats.decimal(latency.average()) + "/"
                 + latency.max()

@@ -31,31 +31,9 @@ public final class TraceMask {
         mask = wanted;
     }
 
-    /** Returns the command that reads the mask. */
-    FourLetterCommand gtmk() {
-        return new Gtmk();
-    }
-
     /** Returns the command that sets the mask. */
     FourLetterCommand stmk() {
         return new Stmk(null);
-    }
-
-    private final class Gtmk implements FourLetterCommand {
-        @Override
-        public String name() {
-            return "gtmk";
-        }
-
-        @Override
-        public boolean needsLeader() {
-            return false;
-        }
-
-        @Override
-        public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
-            return Stream.of(Long.toString(mask));
-        }
     }
 
     private final class Stmk implements FourLetterCommand {
