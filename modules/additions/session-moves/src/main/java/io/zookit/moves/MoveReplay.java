@@ -3,17 +3,17 @@ package io.zookit.moves;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.audit.AuditedWrites;
+import io.zookit.monitoring.metrics.Counter;
+import io.zookit.node.RelayParts;
 import io.zookit.operation.ReadContext;
 import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;
 import io.zookit.operation.WatchReplay;
 import io.zookit.operation.WriteRequest;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.stage.reply.ReadExecutor;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
-import io.zookit.pipeline.state.ServerContext;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.Xid;
@@ -30,18 +30,20 @@ final class MoveReplay {
 
     private static final MoveRefusal UNKNOWN_OUTCOME = MoveRefusal.ofAllMembers("the outcome of a write is unknown");
 
-    private final ServerContext server;
     private final ReplyStage replies;
     private final ReadExecutor reads;
     private final MoveHistory history;
     private final AuditedWrites audit;
+    private final Counter completedMoves;
+    private final Counter recoveredWrites;
 
-    MoveReplay(PipelineCore core, MoveHistory history) {
-        this.server = core.server;
-        this.replies = core.replies;
-        this.reads = core.reads;
-        this.audit = core.audit;
+    MoveReplay(RelayParts parts, MoveHistory history) {
+        this.replies = parts.replies();
+        this.reads = parts.reads();
+        this.audit = parts.audit();
         this.history = history;
+        this.completedMoves = parts.server().metrics().counter("session_moves");
+        this.recoveredWrites = parts.server().metrics().counter("session_move_recovered_writes");
     }
 
     /** Returns true if the request has been handled, and false if it has ended the replay and must be executed. */
@@ -92,7 +94,7 @@ final class MoveReplay {
             relay.refuseMove(MoveRefusal.permanent("the watches exceed a limit"));
         } else if (relay.state.finishReplay()) {
             relay.chargeReplay();
-            server.statistics().countRelayMove();
+            completedMoves.increment();
             return false;
         }
         return true;
@@ -136,6 +138,6 @@ final class MoveReplay {
         JuteWriter writer = replies.begin(connection, write.xid(), executed.zxid());
         writer.insert(writer.size(), body);
         replies.end(connection, error);
-        server.statistics().countRecoveredWrite();
+        recoveredWrites.increment();
     }
 }

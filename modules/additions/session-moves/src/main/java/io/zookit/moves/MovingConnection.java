@@ -4,7 +4,6 @@ import io.zookit.member.session.ConditionalMove;
 import io.zookit.model.Txn;
 import io.zookit.operation.Request;
 import io.zookit.operation.WatchReplay;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.session.PendingConnects;
 import io.zookit.wire.ConnectRequest;
@@ -20,14 +19,8 @@ final class MovingConnection extends RelayConnection implements ConditionalMove 
     private final MoveReplay replay;
 
     MovingConnection(
-            ClientConnection connection,
-            RelayConnect first,
-            PipelineCore core,
-            RelayHeartbeats heartbeats,
-            RelayTickets tickets,
-            RelayMoves moves,
-            MoveReplay replay) {
-        super(connection, first, true, core, heartbeats, tickets);
+            ClientConnection connection, RelayConnect first, Shared shared, RelayMoves moves, MoveReplay replay) {
+        super(connection, first, true, shared);
         this.move = Objects.requireNonNull(first.move(), "move");
         this.moves = moves;
         this.replay = replay;

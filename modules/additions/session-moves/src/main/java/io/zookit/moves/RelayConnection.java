@@ -1,7 +1,6 @@
 package io.zookit.moves;
 
-import io.zookit.monitoring.Statistics;
-import io.zookit.pipeline.PipelineCore;
+import io.zookit.monitoring.metrics.Counter;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.connection.ConnectionProtocol;
@@ -25,7 +24,7 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
 
     private final ReplyStage replies;
     private final MemoryAccount memory;
-    private final Statistics statistics;
+    private final Counter refusedMoves;
     private final RelayHeartbeats heartbeats;
     private final RelayTickets tickets;
     private final int heartbeatMillis;
@@ -37,24 +36,26 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
     /** A peer receives no notice before its connect request has been handled. */
     private boolean negotiated;
 
+    /** The objects that all relay connections of a server use. */
+    record Shared(
+            ReplyStage replies,
+            MemoryAccount memory,
+            RelayHeartbeats heartbeats,
+            RelayTickets tickets,
+            Counter refusedMoves) {}
+
     /**
      * The first frame is not charged, so only its small parts are kept.
      *
      * @param explicit whether the peer has sent a {@link RelayConnect}. Any other peer expects the connect response as its first frame
      */
-    RelayConnection(
-            ClientConnection connection,
-            RelayConnect first,
-            boolean explicit,
-            PipelineCore core,
-            RelayHeartbeats heartbeats,
-            RelayTickets tickets) {
+    RelayConnection(ClientConnection connection, RelayConnect first, boolean explicit, Shared shared) {
         this.connection = connection;
-        this.replies = core.replies;
-        this.memory = core.memory;
-        this.statistics = core.server.statistics();
-        this.heartbeats = heartbeats;
-        this.tickets = tickets;
+        this.replies = shared.replies();
+        this.memory = shared.memory();
+        this.refusedMoves = shared.refusedMoves();
+        this.heartbeats = shared.heartbeats();
+        this.tickets = shared.tickets();
         this.heartbeatMillis =
                 first.heartbeatMillis() <= 0 ? RelayConnect.DEFAULT_HEARTBEAT_MILLIS : first.heartbeatMillis();
         this.hasAbility = (first.connect().protocolVersion() & RelayConnect.ABILITY) != 0;
@@ -188,7 +189,7 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
 
     /** Counts and refuses the relay's attempt to move its session here. */
     void refuseMove(MoveRefusal refusal) {
-        statistics.countRefusedRelayMove();
+        refusedMoves.increment();
         byte[] frame = lastNotice(refusal.kind(), refusal.flags(), refusal.reason());
         if (frame != null) {
             replies.protocolOutput(connection).writeRaw(frame, 0, frame.length);

@@ -4,10 +4,12 @@ import io.zookit.member.Member;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveRecords;
 import io.zookit.model.Txn;
+import io.zookit.node.RelayParts;
 import io.zookit.operation.WatchReplay;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.session.PendingConnects.Connect;
+import io.zookit.pipeline.stage.reply.ReadExecutor;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.tree.RecentChanges;
 import io.zookit.tree.RecentVersions;
@@ -44,22 +46,23 @@ final class RelayMoves {
     private final Member member;
     private final MemberRole role;
     private final MoveHistory history;
-    private final PipelineCore core;
+    private final MemoryAccount memory;
+    private final ReadExecutor reads;
     private final MoveReplay replay;
 
-    RelayMoves(PipelineCore core, Member member, MoveHistory history) {
-        this.state = core.server.state();
+    RelayMoves(RelayParts parts, Member member, MoveHistory history) {
+        this.state = parts.server().state();
         this.member = member;
         this.role = member.role;
         this.history = history;
-        this.core = core;
-        this.replay = new MoveReplay(core, history);
+        this.memory = parts.memory();
+        this.reads = parts.reads();
+        this.replay = new MoveReplay(parts, history);
     }
 
     /** Returns the protocol for a connection whose first frame has a move. */
-    RelayConnection newConnection(
-            ClientConnection connection, RelayConnect first, RelayHeartbeats heartbeats, RelayTickets tickets) {
-        return new MovingConnection(connection, first, core, heartbeats, tickets, this, replay);
+    RelayConnection newConnection(ClientConnection connection, RelayConnect first, RelayConnection.Shared shared) {
+        return new MovingConnection(connection, first, shared, this, replay);
     }
 
     /** Prepares the replay and returns true, or refuses the move. The session's password must be valid. */
@@ -89,7 +92,7 @@ final class RelayMoves {
             return true;
         }
         relay.refuseMove(
-                bytes > core.memory.pluginBytesMax()
+                bytes > memory.pluginBytesMax()
                         ? MoveReplay.NO_MEMORY
                         : MoveRefusal.temporary("other moves are using the member's free memory"));
         return false;
@@ -97,8 +100,8 @@ final class RelayMoves {
 
     /** Leaves room for the moves in progress, which are charged like plugins, and for the session's watches to double. */
     private boolean hasRoomForWatches(Move move, ClientConnection connection) {
-        long spareBytes = core.memory.pluginBytes() + WatchReplay.expectedBytes(move.watches());
-        return WatchReplay.fits(move.watches(), spareBytes, core.reads.context(connection));
+        long spareBytes = memory.pluginBytes() + WatchReplay.expectedBytes(move.watches());
+        return WatchReplay.fits(move.watches(), spareBytes, reads.context(connection));
     }
 
     /** Returns why this member cannot continue a relay's connection, or {@code null} if it can. */

@@ -2,9 +2,10 @@ package io.zookit.moves;
 
 import io.zookit.member.Member;
 import io.zookit.model.Id;
+import io.zookit.monitoring.metrics.Counter;
 import io.zookit.node.GatewayTrust;
+import io.zookit.node.RelayParts;
 import io.zookit.node.Relays;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.transport.PeerFacts;
@@ -19,22 +20,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognizes the connections of relays by their first frame, and gives each a {@link RelayConnection}. */
 final class ServerRelays implements Relays {
-    private final PipelineCore core;
+    private final RelayConnection.Shared shared;
     private final @Nullable RelayMoves moves;
     private final GatewayAdmission gateways;
     private final RelayHeartbeats heartbeats;
     private final RelayTickets tickets;
 
     /** Both {@code member} and {@code moves} are {@code null} on a standalone server, whose relays stay where they are. */
-    ServerRelays(PipelineCore core, @Nullable Member member, @Nullable RelayMoves moves, GatewayTrust trust) {
-        this.core = core;
+    ServerRelays(RelayParts parts, @Nullable Member member, @Nullable RelayMoves moves, GatewayTrust trust) {
         this.moves = moves;
-        this.gateways = new GatewayAdmission(List.copyOf(core.access.schemes().values()), trust, core.violations);
-        this.heartbeats = new RelayHeartbeats(core.server, core.replies, member);
+        this.gateways =
+                new GatewayAdmission(List.copyOf(parts.access().schemes().values()), trust, parts.violations());
+        this.heartbeats = new RelayHeartbeats(parts.server(), parts.replies(), member);
         this.tickets = new RelayTickets(
-                new IdentityTickets(core.parts.passwords(), core.server.clock(), core.access.grants()),
-                core.server.connections(),
-                core.server.clock());
+                new IdentityTickets(
+                        parts.passwords(),
+                        parts.server().clock(),
+                        parts.access().grants()),
+                parts.server().connections(),
+                parts.server().clock());
+        Counter refusedMoves = parts.server().metrics().counter("session_moves_refused");
+        this.shared = new RelayConnection.Shared(parts.replies(), parts.memory(), heartbeats, tickets, refusedMoves);
     }
 
     @Override
@@ -45,7 +51,7 @@ final class ServerRelays implements Relays {
         }
         if (RelayConnection.wantsNotices(request)) {
             RelayConnect implied = new RelayConnect(request, 0, null, new byte[0], null);
-            connection.protocol(new RelayConnection(connection, implied, false, core, heartbeats, tickets));
+            connection.protocol(new RelayConnection(connection, implied, false, shared));
         }
         return Relays.super.select(connection, request, rest);
     }
@@ -62,11 +68,11 @@ final class ServerRelays implements Relays {
             // Another member may accept a session that is moving.
             return refuse(connection, move == null ? Kind.CLOSE : Kind.LEAVE, refusal);
         } else if (move == null) {
-            connection.protocol(new RelayConnection(connection, first, true, core, heartbeats, tickets));
+            connection.protocol(new RelayConnection(connection, first, true, shared));
         } else if (moves == null) {
             return refuse(connection, Kind.CLOSE, "a standalone server does not support moves");
         } else {
-            connection.protocol(moves.newConnection(connection, first, heartbeats, tickets));
+            connection.protocol(moves.newConnection(connection, first, shared));
         }
         return null;
     }
@@ -88,7 +94,7 @@ final class ServerRelays implements Relays {
 
     @Override
     public void reload(GatewayTrust trust) {
-        gateways.reload(trust).forEach(core.replies::disconnect);
+        gateways.reload(trust).forEach(shared.replies()::disconnect);
     }
 
     @Override

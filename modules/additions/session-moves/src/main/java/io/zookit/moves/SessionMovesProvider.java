@@ -3,9 +3,9 @@ package io.zookit.moves;
 import io.zookit.member.Member;
 import io.zookit.member.state.MoveLog;
 import io.zookit.node.GatewayTrust;
+import io.zookit.node.RelayParts;
 import io.zookit.node.Relays;
 import io.zookit.node.SessionMoves;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 
@@ -20,8 +20,8 @@ public final class SessionMovesProvider implements SessionMoves.Provider {
     }
 
     @Override
-    public Relays forStandalone(PipelineCore core, GatewayTrust trust) {
-        return new ServerRelays(core, null, null, trust);
+    public Relays forStandalone(RelayParts parts, GatewayTrust trust) {
+        return new ServerRelays(parts, null, null, trust);
     }
 
     private static final class MemberMoves implements SessionMoves {
@@ -34,8 +34,8 @@ public final class SessionMovesProvider implements SessionMoves.Provider {
         }
 
         @Override
-        public Relays createRelays(PipelineCore core, Member member, GatewayTrust trust) {
-            return new ServerRelays(core, member, new RelayMoves(core, member, history), trust);
+        public Relays createRelays(RelayParts parts, Member member, GatewayTrust trust) {
+            return new ServerRelays(parts, member, new RelayMoves(parts, member, history), trust);
         }
     }
 }

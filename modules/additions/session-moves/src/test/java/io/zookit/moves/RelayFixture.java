@@ -20,6 +20,7 @@ import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.node.GatewayTrust;
+import io.zookit.node.RelayParts;
 import io.zookit.node.Relays;
 import io.zookit.node.SessionMoves;
 import io.zookit.persistence.Recovery;
@@ -126,7 +127,16 @@ final class RelayFixture {
                 Member.hooks(consensus, ensemble),
                 RequestObserver.NONE);
         member = new Member(core, ensemble, loader, recovered, history);
-        relays = moves.createRelays(core, member, GatewayTrust.NONE);
+        RelayParts relayParts = new RelayParts(
+                core.server,
+                core.replies,
+                core.reads,
+                core.memory,
+                core.audit,
+                core.access,
+                parts.passwords(),
+                core.violations);
+        relays = moves.createRelays(relayParts, member, GatewayTrust.NONE);
         connects = new ConnectHandler(
                 core.server, member.sessions(), core.replies, core.connectRate, core.dataLimit, OPTIONS);
         apply = core.newApplyStage(

@@ -2,10 +2,15 @@ package io.zookit.member;
 
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.persistence.SnapshotPreloader;
-import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.Snapshots;
+import io.zookit.pipeline.stage.accept.ClientPort;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.log.LogQueue;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.thread.StateTaskQueue;
+import io.zookit.pipeline.thread.StateThread;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
@@ -24,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -38,13 +42,18 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     /** The size of the received transactions at which a learner stops reading until the state thread has charged them. */
     private final long unchargedBytesMax;
 
-    private final PipelineCore core;
     private final Member member;
+    private final PipelineParts parts;
+    private final StateThread stateThread;
+    private final LogQueue log;
+    private final CommitStage commit;
+    private final OutstandingProposals proposals;
+    private final MemoryAccount memory;
+    private final Snapshots snapshots;
+    private final ClientPort port;
     private final SnapshotPreloader preloader;
     private final StateTaskQueue tasks;
     private final InlineDispatchPolicy dispatch;
-    private final LogQueue log;
-    private final CommitStage commit;
 
     private Role role = Role.LOOKING;
 
@@ -63,23 +72,38 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private long receivedBytes;
     private final AtomicLong takenBytes = new AtomicLong();
 
-    EnsembleReplicaAdapter(PipelineCore core, Member member, SnapshotPreloader preloader) {
-        this.core = core;
+    EnsembleReplicaAdapter(
+            Member member,
+            PipelineParts parts,
+            StateThread stateThread,
+            LogQueue log,
+            CommitStage commit,
+            OutstandingProposals proposals,
+            MemoryAccount memory,
+            Snapshots snapshots,
+            ClientPort port,
+            SnapshotPreloader preloader) {
         this.member = member;
+        this.parts = parts;
+        this.stateThread = stateThread;
+        this.log = log;
+        this.commit = commit;
+        this.proposals = proposals;
+        this.memory = memory;
+        this.snapshots = snapshots;
+        this.port = port;
         this.preloader = preloader;
-        this.tasks = core.tasks;
-        this.dispatch = new InlineDispatchPolicy(core.executor);
-        this.log = core.log.queue();
-        this.commit = core.commit;
+        this.tasks = stateThread.tasks();
+        this.dispatch = new InlineDispatchPolicy(stateThread.executor());
 
-        this.unchargedBytesMax = core.memory.budget().replicationBytes() / 4;
-        this.loggedZxid = core.proposals.lastZxid();
-        core.snapshots.suspend();
+        this.unchargedBytesMax = memory.budget().replicationBytes() / 4;
+        this.loggedZxid = proposals.lastZxid();
+        snapshots.suspend();
     }
 
     @Override
     public Storage storage() {
-        return core.parts.storage();
+        return parts.storage();
     }
 
     /**
@@ -94,7 +118,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         long committed = commit.committedZxid();
         if (changed != Role.LOOKING) {
             member.elections.ended(epoch, changed == Role.LEADING);
-            core.snapshots.resume();
+            snapshots.resume();
             OptionalLong fencing = previousEpoch;
             previousEpoch = OptionalLong.empty();
             tasks.addAndSchedule(() -> {
@@ -108,18 +132,8 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
             long logged = loggedZxid;
             AtomicBoolean ended = new AtomicBoolean();
             tasks.addAndSchedule(() -> member.roles.end(committed, logged, () -> ended.set(true)));
-            core.snapshots.suspend();
-            awaitStateThread(ended::get);
-        }
-    }
-
-    private void awaitStateThread(BooleanSupplier done) {
-        while (!done.getAsBoolean() && !core.isStopped()) {
-            if (core.executor.isStateThread()) {
-                tasks.drain();
-            } else {
-                core.parts.workers().pause();
-            }
+            snapshots.suspend();
+            stateThread.await(ended::get);
         }
     }
 
@@ -134,15 +148,15 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         if (role != Role.LEADING) {
             long before = receivedBytes;
             if (before - takenBytes.get() > unchargedBytesMax) {
-                core.executor.schedule();
-                awaitStateThread(() -> takenBytes.get() == before);
+                stateThread.executor().schedule();
+                stateThread.await(() -> takenBytes.get() == before);
             }
             long after = before + TASK_BYTES + record.length;
             long committed = commit.committedZxid();
             receivedBytes = after;
             tasks.add(() -> {
                 takenBytes.setRelease(after);
-                if (core.proposals.exceedMemory()) {
+                if (proposals.exceedMemory()) {
                     // The queue may not run empty during a long synchronization.
                     member.apply.applyUpTo(committed);
                 }
@@ -171,7 +185,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public boolean reserveBacklog(long bytes) {
-        return core.memory.reserveBacklog(bytes);
+        return memory.reserveBacklog(bytes);
     }
 
     @Override
@@ -219,12 +233,12 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void takeSnapshot(long atLeastZxid) {
-        tasks.addAndSchedule(() -> core.snapshots.request(atLeastZxid));
+        tasks.addAndSchedule(() -> snapshots.request(atLeastZxid));
     }
 
     @Override
     public void takeSnapshot(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
-        tasks.addAndSchedule(() -> core.snapshots.request(atLeastZxid, fallback));
+        tasks.addAndSchedule(() -> snapshots.request(atLeastZxid, fallback));
     }
 
     @Override
@@ -332,15 +346,15 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public boolean maySetDataAside() {
-        return core.parts.repair().maySetAside();
+        return parts.repair().maySetAside();
     }
 
     @Override
     public void setDataAside() {
         try {
-            var unused = core.parts.repair().setAside();
+            var unused = parts.repair().setAside();
         } catch (StorageException failure) {
-            if (!core.parts.repair().state().awaitsRepair()) {
+            if (!parts.repair().state().awaitsRepair()) {
                 throw failure;
             }
         }
@@ -348,7 +362,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void repairRefused(String reason) {
-        core.parts.repair().leaderRejected(reason);
+        parts.repair().leaderRejected(reason);
     }
 
     private void updateReadOnlyMode(Runnable update) {
@@ -369,16 +383,16 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void clientAddressChanged(String address) {
-        core.port.moveTo(address);
+        port.moveTo(address);
     }
 
     @Override
     public void measured(String metric, String key, long value) {
-        core.server.statistics().consensus().add(metric, key, value);
+        member.consensusMetrics.add(metric, key, value);
     }
 
     @Override
     public void stopped(String reason) {
-        core.fail("the consensus", new ConsensusStoppedException(reason));
+        stateThread.fail("the consensus", new ConsensusStoppedException(reason));
     }
 }

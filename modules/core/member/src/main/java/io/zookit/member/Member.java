@@ -32,6 +32,7 @@ import io.zookit.member.state.MoveLog;
 import io.zookit.member.write.LeaderRequestHandler;
 import io.zookit.member.write.LearnerRequestQueue;
 import io.zookit.member.write.MemberWriteRoute;
+import io.zookit.monitoring.ConsensusMetrics;
 import io.zookit.operation.Extensions;
 import io.zookit.operation.MemberControl;
 import io.zookit.operation.Operations;
@@ -83,6 +84,7 @@ public final class Member implements Replication {
     final ReadOnlyMode readOnly;
     final StateReloader reloader;
     final BackgroundTasks bookkeeping;
+    final ConsensusMetrics consensusMetrics;
 
     private final PipelineCore core;
     private final ExtensionSupport extensions;
@@ -90,6 +92,7 @@ public final class Member implements Replication {
     private final ConnectionRetention retention;
     private final MemberWriteRoute writes;
     private final LargeWritePermit largeWrites;
+    private final CommitLatency commitLatency;
     private final List<TimedTask> timers;
     private final EnsembleReplicaAdapter replica;
 
@@ -110,7 +113,7 @@ public final class Member implements Replication {
         role = (MemberRole) core.server.role();
         consensus = (EnsembleConsensus) parts.consensus();
         MemberContext server =
-                new MemberContext(core.server.state(), role, parts.clock(), core.server.statistics(), consensus);
+                new MemberContext(core.server.state(), role, parts.clock(), core.server.metrics(), consensus);
         long serverId = core.options.machine().serverId();
 
         channel = new MemberChannel(server);
@@ -175,6 +178,8 @@ public final class Member implements Replication {
         digests = new LeaderDigests(
                 core.options.digest(), recovered.inStep(), difference -> DigestReports.publish(attributes, difference));
         digests.comparison().restart(recovered.inStep(), recovered.mismatchZxid());
+        server.metrics().gauge("digest_mismatches_count", digests.comparison()::mismatches);
+        commitLatency = new CommitLatency(server.metrics());
         apply = core.newApplyStage(this::applied);
 
         readOnly = new ReadOnlyMode(role, options.readOnlyAfterMillis());
@@ -207,7 +212,18 @@ public final class Member implements Replication {
                         new ComparisonRequests(server, channel))
                 : nowMillis -> {};
         timers = List.of(leases, tracker, core.reaper, readOnly, voters, divergence, mailbox, largeWrites);
-        replica = new EnsembleReplicaAdapter(core, this, loader.preloader());
+        consensusMetrics = server.metrics().register(new ConsensusMetrics());
+        replica = new EnsembleReplicaAdapter(
+                this,
+                parts,
+                core.stateThread,
+                core.log.queue(),
+                core.commit,
+                core.proposals,
+                core.memory,
+                core.snapshots,
+                core.port,
+                loader.preloader());
     }
 
     /** Returns the role for the context of a member. */
@@ -221,7 +237,7 @@ public final class Member implements Replication {
     }
 
     private void applied(InFlight write, long wallMillis) {
-        core.server.statistics().propagated(wallMillis - write.header().timeMillis(), role.leads());
+        commitLatency.add(wallMillis - write.header().timeMillis(), role.leads());
         digests.applied(write, core.server.state().tree());
         sessions.applied(write.header(), write.txn(), write.connection());
     }

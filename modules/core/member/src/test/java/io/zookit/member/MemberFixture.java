@@ -167,7 +167,7 @@ public final class MemberFixture {
         replies = core.replies;
         responses = core.responses;
         role = member.role;
-        server = new MemberContext(state, role, clock, core.server.statistics(), consensus);
+        server = new MemberContext(state, role, clock, core.server.metrics(), consensus);
         channel = member.channel;
         forwarder = member.forwarder;
         leader = member.leader;

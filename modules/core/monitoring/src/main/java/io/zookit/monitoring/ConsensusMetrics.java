@@ -2,6 +2,7 @@ package io.zookit.monitoring;
 
 import io.zookit.monitoring.metrics.KeyedSummaries;
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.Map;
 /**
  * Metrics recorded by the consensus of an ensemble. Only the consensus thread adds values; any thread may read them.
  */
-public final class ConsensusMetrics {
+public final class ConsensusMetrics implements MetricRegistry.Source {
     private static final List<String> SUMMARIES = List.of(
             "election_time", "follower_sync_time", "observer_sync_time", "ack_latency", "learner_handler_qp_size");
     /** Metrics that report only how many values were recorded. */
@@ -17,7 +18,7 @@ public final class ConsensusMetrics {
 
     private final Map<String, KeyedSummaries> byName = new LinkedHashMap<>();
 
-    ConsensusMetrics() {
+    public ConsensusMetrics() {
         SUMMARIES.forEach(name -> byName.put(name, new KeyedSummaries()));
         COUNTERS.forEach(name -> byName.put(name, new KeyedSummaries()));
     }
@@ -34,10 +35,12 @@ public final class ConsensusMetrics {
         }
     }
 
-    void reset() {
+    @Override
+    public void reset() {
         byName.values().forEach(KeyedSummaries::reset);
     }
 
+    @Override
     public void writeTo(Measurements measurements) {
         byName.forEach((name, summaries) -> {
             if (COUNTERS.contains(name)) {

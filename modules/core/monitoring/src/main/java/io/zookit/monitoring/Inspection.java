@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Inspection {
     private static final long TIMEOUT_MILLIS = 5_000;
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final ServerFacts facts;
     private final Metrics metrics;
@@ -222,6 +224,14 @@ public final class Inspection {
                 throw busy;
             }
             throw new IllegalStateException("the server status is unavailable", failure.getCause());
+        }
+    }
+
+    /** Waits briefly between two queries that poll the state thread. */
+    public static void pause() {
+        LockSupport.parkNanos(PAUSE_NANOS);
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ServerBusyException("the calling thread was interrupted");
         }
     }
 }

@@ -3,11 +3,11 @@ package io.zookit.monitoring;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricCatalog;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Samples;
 import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
-import io.zookit.operation.Limit;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.metrics.Metric;
 import java.util.List;
@@ -19,13 +19,13 @@ import java.util.Map;
  */
 public final class Metrics {
     private final Statistics statistics;
-    private final LimitViolations limits;
+    private final MetricRegistry registry;
     private final MetricCatalog catalogue = new MetricCatalog();
     private final Samples samples = new Samples(catalogue);
 
-    public Metrics(Statistics statistics, LimitViolations limits) {
+    public Metrics(Statistics statistics, MetricRegistry registry) {
         this.statistics = statistics;
-        this.limits = limits;
+        this.registry = registry;
     }
 
     /** Returns the values of {@code mntr} by name, without the {@code zk_} prefix. Call on the state thread. */
@@ -42,11 +42,8 @@ public final class Metrics {
 
     /** Takes all measurements. Call on the state thread. */
     Measurements of(ServerFacts facts, MachineFacts machine) {
-        Measurements measurements = new Measurements();
-        statistics.writeTo(measurements);
-        facts.writeTo(measurements);
+        Measurements measurements = registry.measure();
         server(measurements, facts);
-        limits(measurements);
         ensemble(measurements, facts, machine);
         catalogue.takeIn(measurements, machine.plugins());
         if (machine.openFilesMax() >= 0) {
@@ -71,24 +68,12 @@ public final class Metrics {
         measurements.put("log_hangs_millis", facts.logHangsMillis());
     }
 
-    /** Adds the limit violation counts. Limits that Apache ZooKeeper also has use its metric names. */
-    private void limits(Measurements measurements) {
-        limits.counts().forEach(measurements::put);
-        measurements.putByKey("quota_exceeded_error_per_namespace", limits.quotaErrors());
-        measurements.put(
-                "connection_rejected",
-                limits.count(Limit.CONNECTIONS_PER_ADDRESS)
-                        + limits.count(Limit.CONNECTIONS)
-                        + limits.count(Limit.CONNECTION_RATE));
-    }
-
     private void ensemble(Measurements measurements, ServerFacts facts, MachineFacts machine) {
         EnsembleFacts ensemble = machine.ensemble();
         if (ensemble == null) {
             return;
         }
         measurements.put("quorum_size", ensemble.voters());
-        statistics.consensus().writeTo(measurements);
         // Reported in every role, so that the counter does not drop to 0 when leadership is lost.
         measurements.put("proposal_count", statistics.proposalCount());
         ProposalSizes sizes = facts.proposalSizes();

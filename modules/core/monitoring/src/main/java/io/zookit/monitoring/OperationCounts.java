@@ -2,13 +2,14 @@ package io.zookit.monitoring;
 
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
 /** Counts completed requests by operation, for the {@code op_count_*} metrics. Used only by the state thread. */
-final class OperationCounts {
+final class OperationCounts implements MetricRegistry.Source {
     private final long[] counts = new long[OpCode.values().length];
 
     @SuppressWarnings("EnumOrdinal") // An array index keeps the cost per request at one increment.
@@ -16,12 +17,14 @@ final class OperationCounts {
         counts[operation.ordinal()]++;
     }
 
-    void reset() {
+    @Override
+    public void reset() {
         Arrays.fill(counts, 0);
     }
 
     /** Writes the counts. An operation that has no metric of its own counts only toward the total. */
-    void writeTo(Measurements measurements) {
+    @Override
+    public void writeTo(Measurements measurements) {
         Map<String, Long> byName = new HashMap<>();
         OpCode[] operations = OpCode.values();
         for (int i = 0; i < operations.length; i++) {

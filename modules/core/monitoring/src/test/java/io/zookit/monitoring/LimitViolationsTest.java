@@ -2,6 +2,7 @@ package io.zookit.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.operation.Limit;
 import io.zookit.spi.ServerClock;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LimitViolationsTest {
@@ -29,38 +31,38 @@ class LimitViolationsTest {
         }
     }
 
-    private void bite(Limit limit) {
-        violations.exceeded(limit, () -> "bite " + messagesBuilt.incrementAndGet());
+    private void violate(Limit limit) {
+        violations.exceeded(limit, () -> "violation " + messagesBuilt.incrementAndGet());
     }
 
     @Test
     void everyViolationIsCountedAndTheFirstPerMinuteIsLogged() {
         for (int i = 0; i < 1_000; i++) {
-            bite(Limit.CONNECTIONS);
+            violate(Limit.CONNECTIONS);
         }
         assertEquals(1_000, violations.count(Limit.CONNECTIONS));
         assertEquals(1, messagesBuilt.get());
         nowMillis += 59_999;
-        bite(Limit.CONNECTIONS);
+        violate(Limit.CONNECTIONS);
         assertEquals(1, messagesBuilt.get());
         nowMillis += 1;
-        bite(Limit.CONNECTIONS);
+        violate(Limit.CONNECTIONS);
         assertEquals(2, messagesBuilt.get());
     }
 
-    /** The clock is read between two bites, where another thread may come in. */
+    /** The clock is read between two violations, where another thread may come in. */
     @Test
     void onlyOneOfConcurrentViolationsIsLogged() throws Exception {
         int threads = 4;
         CyclicBarrier together = new CyclicBarrier(threads);
-        List<Thread> biting = new ArrayList<>();
+        List<Thread> started = new ArrayList<>();
         int rounds = 200;
         for (int i = 0; i < threads; i++) {
             Thread thread = new Thread(() -> {
                 for (int round = 0; round < rounds; round++) {
                     try {
                         together.await();
-                        bite(Limit.values()[round % Limit.values().length]);
+                        violate(Limit.values()[round % Limit.values().length]);
                         if (together.await() == 0) {
                             nowMillis += 60_000;
                         }
@@ -70,9 +72,9 @@ class LimitViolationsTest {
                 }
             });
             thread.start();
-            biting.add(thread);
+            started.add(thread);
         }
-        for (Thread thread : biting) {
+        for (Thread thread : started) {
             thread.join();
         }
         assertEquals(rounds, messagesBuilt.get());
@@ -80,15 +82,19 @@ class LimitViolationsTest {
 
     @Test
     void oneLimitDoesNotSilenceAnother() {
-        bite(Limit.CONNECTIONS);
-        bite(Limit.QUOTA);
+        violate(Limit.CONNECTIONS);
+        violate(Limit.QUOTA);
         assertEquals(2, messagesBuilt.get());
     }
 
     @Test
     void monitoringFindsEachCountByItsName() {
-        bite(Limit.WAITING_TIME);
-        assertEquals(1, violations.counts().get("throttled_ops"));
-        assertEquals(Limit.values().length, violations.counts().size());
+        violate(Limit.WAITING_TIME);
+        Measurements measurements = new Measurements();
+        violations.writeTo(measurements);
+        assertEquals(1L, measurements.number("throttled_ops"));
+        assertEquals(
+                Limit.values().length,
+                Stream.of(Limit.values()).map(Limit::counter).distinct().count());
     }
 }

@@ -2,18 +2,19 @@ package io.zookit.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.words.FixedFacts;
 import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
-import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.EnsembleFacts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
-    private final Statistics statistics = new Statistics();
+    private final MetricRegistry registry = new MetricRegistry();
+    private final Statistics statistics = new Statistics(registry);
     private final FixedFacts facts = new FixedFacts();
-    private final Metrics metrics = new Metrics(statistics, new LimitViolations(ServerClock.system()));
+    private final Metrics metrics = new Metrics(statistics, registry);
 
     private Map<String, Number> lines() {
         return metrics.lines(facts, MachineFacts.NOT_COLLECTED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0)));

@@ -4,6 +4,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.member.Member;
 import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.member.state.EnsembleOptions;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operator.Diagnostics;
 import io.zookit.operator.GrantReload;
 import io.zookit.operator.MemberController;
@@ -53,6 +54,7 @@ public final class Node implements AutoCloseable {
     private final Pipeline pipeline;
     private final StateView view;
     private final String recoveryText;
+    private final Summary pauseMillis;
 
     /**
      * Recovers the state and builds all components without starting them. The storage must be open.
@@ -68,6 +70,7 @@ public final class Node implements AutoCloseable {
         Recovery.Recovered<SessionRecovery> recovered = parts.repair().recover(loader::load);
         recoveryText = recovered.text();
         ServerContext server = loader.context(recovered, isMember ? Member.newRole() : new ServerRole());
+        pauseMillis = server.metrics().summary("jvm_pause_time_ms");
         AccessPlugins access = new AccessPlugins(parts, options.pipeline().skipAcl());
         long serverId = options.pipeline().machine().serverId();
         Diagnostics diagnostics = additions
@@ -83,25 +86,41 @@ public final class Node implements AutoCloseable {
             Standalone standalone = new Standalone(core);
             member = null;
             replication = standalone;
-            relays = relaySupport.forStandalone(core, options.gateways());
-            view = new StateView(core, standalone);
+            relays = relaySupport.forStandalone(relayParts(core), options.gateways());
+            long startMillis = server.clock().monotonicMillis();
+            view = new StateView(
+                    server.state(), core.memory, standalone.sessions()::pendingConnects, () -> startMillis);
+            long mismatches = recovered.mismatchZxid() == 0 ? 0 : 1;
+            server.metrics().gauge("digest_mismatches_count", () -> mismatches);
         } else {
             EnsembleOptions ensemble = Objects.requireNonNull(options.ensemble(), "the options of a member");
             ConsensusHooks hooks = Member.hooks((EnsembleConsensus) parts.consensus(), ensemble);
             core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);
             member = new Member(core, ensemble, loader, recovered, moves.log());
             replication = member;
-            relays = moves.createRelays(core, member, options.gateways());
-            controller = new MemberController(core, member, this::dismiss);
-            view = new StateView(core, member);
+            relays = moves.createRelays(relayParts(core), member, options.gateways());
+            controller = new MemberController(serverId, member, server.connections(), core.tasks, this::dismiss);
+            view = new StateView(server.state(), core.memory, member::waitingClients, member.roles::sinceMillis);
         }
 
         boolean acceptsRelays = additions.sessionMoves().isPresent();
-        operators = new Operators(core, replication, controller, diagnostics, acceptsRelays, operatorParts, recovered);
+        operators = new Operators(core, replication, controller, diagnostics, acceptsRelays, operatorParts);
 
         List<TimedTask> timers = new ArrayList<>(relays.timers());
         timers.addAll(operators.timers());
         pipeline = new Pipeline(core, replication, operators.operations(), operators, relays, timers);
+    }
+
+    private static RelayParts relayParts(PipelineCore core) {
+        return new RelayParts(
+                core.server,
+                core.replies,
+                core.reads,
+                core.memory,
+                core.audit,
+                core.access,
+                core.parts.passwords(),
+                core.violations);
     }
 
     private void dismiss(ClientConnection connection) {
@@ -173,7 +192,7 @@ public final class Node implements AutoCloseable {
 
     /** Adds a value to the metric {@code jvm_pause_time_ms}. Only one thread may call this method. */
     public void recordPause(long millis) {
-        core.server.statistics().pauseMillis().add(millis);
+        pauseMillis.add(millis);
     }
 
     /** Returns the running tasks of the threads that serve clients, excluding workers. */
@@ -232,7 +251,7 @@ public final class Node implements AutoCloseable {
 
     /** Makes gateways and other relays move their sessions to other members, and waits briefly until they have left. */
     public void dismissRelays() {
-        if (core.isStopped() || member == null || relays.count() == 0) {
+        if (core.stateThread.isStopped() || member == null || relays.count() == 0) {
             return;
         }
         CountDownLatch left = new CountDownLatch(1);

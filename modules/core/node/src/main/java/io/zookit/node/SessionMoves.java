@@ -2,7 +2,6 @@ package io.zookit.node;
 
 import io.zookit.member.Member;
 import io.zookit.member.state.MoveLog;
-import io.zookit.pipeline.PipelineCore;
 
 /** Lets relays move their sessions to and from one member. The module {@code session-moves} provides it. The defaults move nothing. */
 public interface SessionMoves {
@@ -15,7 +14,7 @@ public interface SessionMoves {
         }
 
         /** Returns the relays of a standalone server, which use the protocol but stay where they are. */
-        default Relays forStandalone(PipelineCore core, GatewayTrust trust) {
+        default Relays forStandalone(RelayParts parts, GatewayTrust trust) {
             return Relays.NONE;
         }
     }
@@ -25,7 +24,7 @@ public interface SessionMoves {
         return MoveLog.NONE;
     }
 
-    default Relays createRelays(PipelineCore core, Member member, GatewayTrust trust) {
+    default Relays createRelays(RelayParts parts, Member member, GatewayTrust trust) {
         return Relays.NONE;
     }
 }

@@ -1,8 +1,5 @@
 package io.zookit.node;
 
-import io.zookit.member.Member;
-import io.zookit.pipeline.PipelineCore;
-import io.zookit.pipeline.Standalone;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.tree.DataTree;
@@ -18,19 +15,11 @@ public final class StateView {
     private final IntSupplier waiting;
     private final LongSupplier roleSinceMillis;
 
-    StateView(PipelineCore core, Standalone standalone) {
-        long startMillis = core.server.clock().monotonicMillis();
-        this.state = core.server.state();
-        this.memory = core.memory;
-        this.waiting = standalone.sessions()::pendingConnects;
-        this.roleSinceMillis = () -> startMillis;
-    }
-
-    StateView(PipelineCore core, Member member) {
-        this.state = core.server.state();
-        this.memory = core.memory;
-        this.waiting = member::waitingClients;
-        this.roleSinceMillis = member.roles::sinceMillis;
+    StateView(ReplicaState state, MemoryAccount memory, IntSupplier waiting, LongSupplier roleSinceMillis) {
+        this.state = state;
+        this.memory = memory;
+        this.waiting = waiting;
+        this.roleSinceMillis = roleSinceMillis;
     }
 
     /** Returns the committed tree. A state reload replaces the instance. */

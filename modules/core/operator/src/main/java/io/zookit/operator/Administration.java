@@ -6,8 +6,9 @@ import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.operation.AccessControl;
-import io.zookit.pipeline.PipelineCore;
+import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.snapshot.Snapshots;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.spi.metrics.Clearance;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
@@ -19,9 +20,7 @@ import io.zookit.tree.Znode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -29,27 +28,34 @@ import java.util.function.Consumer;
  * calling thread blocks, while the state thread does its part in short tasks.
  */
 public final class Administration implements StateAccess, AutoCloseable {
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Inspection inspection;
     private final PipelineFacts facts;
-    private final PipelineCore core;
-    private final Snapshots snapshots;
-
+    private final AccessControl access;
     private final SessionlessAuthenticator authenticator;
+    private final Snapshots snapshots;
+    private final SnapshotRestorer restorer;
+    private final DiskSpaceMonitor diskSpace;
+    private final MemoryAccount memory;
     private final AtomicBoolean restoring = new AtomicBoolean();
 
-    Administration(Inspection inspection, PipelineFacts facts) {
+    Administration(
+            Inspection inspection,
+            PipelineFacts facts,
+            AccessControl access,
+            SessionlessAuthenticator authenticator,
+            Snapshots snapshots,
+            SnapshotRestorer restorer,
+            DiskSpaceMonitor diskSpace,
+            MemoryAccount memory) {
         this.inspection = inspection;
         this.facts = facts;
-        this.core = facts.core();
-        this.snapshots = core.snapshots;
-        this.authenticator = new SessionlessAuthenticator(
-                core.access.schemes(),
-                core.access.grants(),
-                core.options.authTimeoutMillis(),
-                core.access.log(),
-                core.parts.threads().apply("auth"));
+        this.access = access;
+        this.authenticator = authenticator;
+        this.snapshots = snapshots;
+        this.restorer = restorer;
+        this.diskSpace = diskSpace;
+        this.memory = memory;
     }
 
     @Override
@@ -65,7 +71,6 @@ public final class Administration implements StateAccess, AutoCloseable {
     @Override
     public Optional<String> denyingAuthorizer(
             PeerFacts client, String scheme, byte[] credentials, String path, int permissions) {
-        AccessControl access = core.access.control();
         if (!access.hasAuthorizers()) {
             return Optional.empty();
         }
@@ -78,7 +83,7 @@ public final class Administration implements StateAccess, AutoCloseable {
      * client port applies the same check.
      */
     private boolean hasRequiredScheme(List<Id> identities) {
-        Set<String> required = core.options.limits().requiredSchemes();
+        Set<String> required = facts.options().limits().requiredSchemes();
         return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
     }
 
@@ -88,7 +93,7 @@ public final class Administration implements StateAccess, AutoCloseable {
             return false;
         }
         boolean isShadow = facts.ensemble() != null && facts.ensemble().isShadow();
-        return core.access.control().allowsFullAccess(isShadow ? withoutWorld(root.acl()) : root.acl(), identities);
+        return access.allowsFullAccess(isShadow ? withoutWorld(root.acl()) : root.acl(), identities);
     }
 
     /** The operator of a shadow cannot protect the root, and the members may not expose their admin ports at all. */
@@ -134,7 +139,7 @@ public final class Administration implements StateAccess, AutoCloseable {
     }
 
     private StoredSnapshot takeSnapshot(boolean toReclaim) {
-        SnapshotStore store = core.parts.storage().snapshots();
+        SnapshotStore store = facts.parts().storage().snapshots();
         long zxid = inspection.callOnStateThread(facts::lastZxid);
         return facts.lastSnapshot().zxid() == zxid && store.zxids().contains(zxid)
                 ? new Taken(store, zxid)
@@ -142,12 +147,12 @@ public final class Administration implements StateAccess, AutoCloseable {
     }
 
     private StoredSnapshot writeSnapshot(long zxid, boolean toReclaim) {
-        SnapshotStore store = core.parts.storage().snapshots();
-        core.diskSpace.measure();
+        SnapshotStore store = facts.parts().storage().snapshots();
+        diskSpace.measure();
         SnapshotAt before = facts.lastSnapshot();
         boolean atRest = inspection.callOnStateThread(() -> want(zxid, toReclaim));
         while (!atRest) {
-            pause();
+            Inspection.pause();
             // Check for idleness before reading the last snapshot. If no snapshot is in progress, any snapshot that has
             // completed is then already recorded.
             atRest = inspection.callOnStateThread(() -> snapshots.isIdle());
@@ -170,20 +175,13 @@ public final class Administration implements StateAccess, AutoCloseable {
         return false;
     }
 
-    private static void pause() {
-        LockSupport.parkNanos(PAUSE_NANOS);
-        if (Thread.currentThread().isInterrupted()) {
-            throw new ServerBusyException("the calling thread was interrupted");
-        }
-    }
-
     @Override
     public long restore(Consumer<SnapshotSink> content) {
         if (!restoring.compareAndSet(false, true)) {
             throw new ServerBusyException("a restore is already in progress on this server");
         }
         try {
-            return new SnapshotRestorer(inspection, facts, Administration::pause).restore(content);
+            return restorer.restore(content);
         } finally {
             restoring.set(false);
         }
@@ -194,18 +192,18 @@ public final class Administration implements StateAccess, AutoCloseable {
         if (percentage < 0 || percentage > 100) {
             throw new IllegalArgumentException("percentage must be from 0 to 100, but is " + percentage);
         }
-        return inspection.callOnStateThread(
-                () -> ConnectionShedder.shed(core.server.connections(), percentage, core.parts.random()));
+        return inspection.callOnStateThread(() -> ConnectionShedder.shed(
+                facts.server().connections(), percentage, facts.parts().random()));
     }
 
     @Override
     public boolean tryChargeMemory(long bytes) {
-        return core.memory.tryChargePlugin(bytes);
+        return memory.tryChargePlugin(bytes);
     }
 
     @Override
     public void chargeMemory(long bytes) {
-        core.memory.chargePlugin(bytes);
+        memory.chargePlugin(bytes);
     }
 
     /** Stops the threads of the authentication schemes. */

@@ -3,9 +3,7 @@ package io.zookit.operator;
 import io.zookit.member.Member;
 import io.zookit.member.peer.DigestReports;
 import io.zookit.member.peer.StatusAttributes;
-import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.persistence.DigestComparison;
-import io.zookit.spi.ServerClock;
 import io.zookit.status.MemberStatus;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class EnsembleMemberFacts {
     private final MemberController controller;
     private final Member member;
-    private final ServerClock clock;
 
-    EnsembleMemberFacts(MemberController controller, ServerClock clock) {
+    EnsembleMemberFacts(MemberController controller) {
         this.controller = controller;
         this.member = controller.member();
-        this.clock = clock;
     }
 
     @Nullable
@@ -56,15 +52,5 @@ final class EnsembleMemberFacts {
         member.voters.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
         DigestReports.majorityAgainstLeader(member.attributes.reports())
                 .forEach(id -> status.peer(id, MemberStatus.PeerField.DIGEST_MAJORITY, true));
-    }
-
-    void writeTo(Measurements measurements) {
-        measurements.put("revalidate_count", member.owners.revalidationCount());
-        measurements.put("looking_count", member.roles.lookingCount());
-        measurements.put("unavailable_time", member.roles.unavailableMillis());
-        measurements.put("leader_unavailable_time", member.roles.unavailableMillis());
-        if (member.role.leads()) {
-            measurements.put("leader_uptime", clock.monotonicMillis() - member.roles.sinceMillis());
-        }
     }
 }

@@ -7,7 +7,6 @@ import io.zookit.member.state.MemberRole;
 import io.zookit.model.ErrorCode;
 import io.zookit.operation.Caller;
 import io.zookit.operation.MemberControl;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.spi.consensus.EnsembleConsensus;
@@ -37,15 +36,20 @@ public final class MemberController implements MemberControl {
     private @Nullable String lastTransfer;
 
     /** @param dismiss closes a connection, so that its client continues at another member */
-    public MemberController(PipelineCore core, Member member, Consumer<ClientConnection> dismiss) {
+    public MemberController(
+            long serverId,
+            Member member,
+            Collection<ClientConnection> connections,
+            StateTaskQueue tasks,
+            Consumer<ClientConnection> dismiss) {
         this.member = member;
-        this.serverId = core.options.machine().serverId();
+        this.serverId = serverId;
         this.attributes = member.attributes;
         this.role = member.role;
         this.consensus = member.consensus;
-        this.connections = core.server.connections();
+        this.connections = connections;
         this.dismiss = dismiss;
-        this.tasks = core.tasks;
+        this.tasks = tasks;
     }
 
     Member member() {

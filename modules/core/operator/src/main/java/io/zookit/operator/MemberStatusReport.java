@@ -1,11 +1,16 @@
 package io.zookit.operator;
 
+import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
+import io.zookit.operation.AccessControl;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.monitor.HeapMonitor;
+import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
@@ -20,24 +25,29 @@ import org.jspecify.annotations.Nullable;
  * leader's. It omits the digest itself, because changes in the digest would reveal checksums of protected znodes. Used
  * on the state thread.
  */
-final class MemberStatusReport {
-    private MemberStatusReport() {}
+record MemberStatusReport(
+        PipelineOptions options,
+        DataRepair repair,
+        DiskSpaceMonitor diskSpace,
+        HeapMonitor heap,
+        AccessControl access,
+        boolean acceptsRelays) {
 
     /** See {@link PipelineFacts#memberStatus}. */
-    static MemberStatus of(PipelineFacts facts, boolean trusted) {
+    MemberStatus of(PipelineFacts facts, boolean trusted) {
         EnsembleMemberFacts ensemble = facts.ensemble();
         MemberStatus.Builder status = MemberStatus.builder()
                 .set(Field.STATE, (facts.serves() ? MemberState.SERVING : MemberState.LEADERLESS).text())
                 .set(Field.ROLE, facts.serves() || facts.readsOnly() ? facts.mode() : null)
-                .set(Field.RELAY, facts.acceptsRelays() ? "true" : null)
-                .set(Field.RELAY_WATCH_CHECK, facts.acceptsRelays() ? "true" : null)
+                .set(Field.RELAY, acceptsRelays ? "true" : null)
+                .set(Field.RELAY_WATCH_CHECK, acceptsRelays ? "true" : null)
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
-                .set(Field.COMMIT, facts.core().options.machine().commit())
-                .set(Field.STORAGE, facts.core().options.machine().storage())
+                .set(Field.COMMIT, options.machine().commit())
+                .set(Field.STORAGE, options.machine().storage())
                 .set(Field.ZXID, facts.lastZxid())
                 .set(
                         Field.CLIENTS,
-                        facts.core().server.connections().stream()
+                        facts.server().connections().stream()
                                 .filter(MemberStatusReport::isClient)
                                 .count())
                 .set(Field.ZNODES, facts.nodeCount())
@@ -45,11 +55,11 @@ final class MemberStatusReport {
         DataState data = facts.dataState();
         status.set(Field.INTEGRITY, data.text());
         if (data.awaitsRepair()) {
-            status.set(Field.REPAIR_OBSTACLE, facts.core().parts.repair().obstacle());
-            facts.core().parts.repair().readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
+            status.set(Field.REPAIR_OBSTACLE, repair.obstacle());
+            repair.readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
         }
         if (ensemble != null) {
-            status.set(Field.ID, facts.core().options.machine().serverId())
+            status.set(Field.ID, options.machine().serverId())
                     .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
@@ -59,28 +69,26 @@ final class MemberStatusReport {
         return status.conditions(details.build()).build();
     }
 
-    private static void addDetails(PipelineFacts facts, MemberStatus.Builder status) {
+    private void addDetails(PipelineFacts facts, MemberStatus.Builder status) {
         EnsembleMemberFacts ensemble = facts.ensemble();
         DataState data = facts.dataState();
-        long disk = facts.core().diskSpace.bytesBeforeFloor();
+        long disk = diskSpace.bytesBeforeFloor();
         status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
-        Map<String, List<Double>> measured = facts.core().options.machine().plugins();
+        Map<String, List<Double>> measured = options.machine().plugins();
         status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
                 .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
                 .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
-        List<String> failures = facts.core().options.machine().readinessFailures();
+        List<String> failures = options.machine().readinessFailures();
         status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
-        facts.historyMillis()
-                .ifPresent(millis -> status.set(Field.HISTORY_SECONDS, TimeUnit.MILLISECONDS.toSeconds(millis)));
-        long heapLimit = facts.core().heap.dataLimitBytes();
+        facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
+        long heapLimit = heap.dataLimitBytes();
         if (heapLimit != 0) {
-            status.set(Field.HEAP_HEADROOM_BYTES, facts.core().heap.ownHeadroomBytes())
-                    .set(Field.HEAP_LIMIT_BYTES, heapLimit);
+            status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);
         }
         if (ensemble != null) {
             status.set(Field.DIGEST, digest(facts, ensemble.digests()))
-                    .set(Field.UNCONFIRMED, facts.core().parts.repair().isUnconfirmed() ? true : null);
-            ensemble.describe(facts.core().options.machine().serverId(), status);
+                    .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
+            ensemble.describe(options.machine().serverId(), status);
         }
     }
 
@@ -97,19 +105,15 @@ final class MemberStatusReport {
     }
 
     /** Returns whether a client without credentials could open a session and read the membership. */
-    private static boolean isOpenToAnyone(PipelineFacts facts) {
+    private boolean isOpenToAnyone(PipelineFacts facts) {
         Znode config = facts.state().tree().find(ZnodePath.CONFIG);
 
-        return facts.core().options.limits().requiredSchemes().isEmpty()
-                && (config == null
-                        || facts.core()
-                                .access
-                                .control()
-                                .allows(ZnodePath.CONFIG, config.acl(), Permissions.READ, List.of()));
+        return options.limits().requiredSchemes().isEmpty()
+                && (config == null || access.allows(ZnodePath.CONFIG, config.acl(), Permissions.READ, List.of()));
     }
 
-    private static @Nullable String digest(PipelineFacts facts, DigestComparison comparison) {
-        if (!facts.core().options.digest() || !facts.dataState().isTrusted()) {
+    private @Nullable String digest(PipelineFacts facts, DigestComparison comparison) {
+        if (!options.digest() || !facts.dataState().isTrusted()) {
             return null;
         }
         // The leader's digest is the reference, so the leader always reports ok. If the leader itself has diverged, all

@@ -9,12 +9,11 @@ import io.zookit.monitoring.words.FourLetterCommand;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.MemberControl;
 import io.zookit.operation.Operations;
-import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.Replication;
+import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.setup.PipelineParts;
-import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.stage.decode.CommandHandler;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -50,19 +49,27 @@ public final class Operators implements CommandHandler, AutoCloseable {
             @Nullable MemberController ensemble,
             Diagnostics diagnostics,
             boolean acceptsRelays,
-            OperatorParts given,
-            Recovery.Recovered<SessionRecovery> recovered) {
+            OperatorParts given) {
         PipelineParts parts = core.parts;
         Machine machine = core.options.machine();
         Member member = ensemble == null ? null : ensemble.member();
         PipelineFacts facts = new PipelineFacts(
-                core,
+                core.server,
+                parts,
+                core.options,
                 given.version(),
-                ensemble == null ? null : new EnsembleMemberFacts(ensemble, parts.clock()),
+                ensemble == null ? null : new EnsembleMemberFacts(ensemble),
                 diagnostics,
-                acceptsRelays,
-                new Metrics(core.server.statistics(), core.violations),
-                new PipelineMetrics(parts.clock(), recovered));
+                new Metrics(core.server.statistics(), core.server.metrics()),
+                new MemberStatusReport(
+                        core.options, parts.repair(), core.diskSpace, core.heap, core.access.control(), acceptsRelays),
+                core.proposals,
+                core.digests,
+                core.snapshots.statistics(),
+                core::connectionCount,
+                new PipelineFacts.Startup(
+                        parts.clock().monotonicMillis(), parts.clock().wallMillis()));
+        core.server.metrics().register(facts);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 member == null ? callback -> callback.accept(null) : member.consensus::facts;
         words = new FourLetterCommands(given.words());
@@ -82,7 +89,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
                 member == null ? (reset, callback) -> callback.accept(List.of()) : member.consensus::observers,
                 core.port::bound,
                 core.port::secure);
-        administration = new Administration(inspection, facts);
+        administration = administration(core, inspection, facts);
 
         IntConsumer retain = count -> {
             core.snapshots.purge(count);
@@ -110,6 +117,27 @@ public final class Operators implements CommandHandler, AutoCloseable {
         reloads = new ReloadRequests(given.reloader(), parts.threads().apply("reload"), parts.random());
         operations = new Operations(
                 ensemble == null ? MemberControl.NONE : ensemble, reloads, queries, replication.extensions());
+    }
+
+    private static Administration administration(PipelineCore core, Inspection inspection, PipelineFacts facts) {
+        AccessPlugins access = core.access;
+        SessionlessAuthenticator authenticator = new SessionlessAuthenticator(
+                access.schemes(),
+                access.grants(),
+                core.options.authTimeoutMillis(),
+                access.log(),
+                core.parts.threads().apply("auth"));
+        SnapshotRestorer restorer = new SnapshotRestorer(
+                inspection, facts, core.proposals, core.propose, core.heap, core.memory, core.diskSpace);
+        return new Administration(
+                inspection,
+                facts,
+                access.control(),
+                authenticator,
+                core.snapshots,
+                restorer,
+                core.diskSpace,
+                core.memory);
     }
 
     /** Returns the operations of the client protocol, including those of operators and of the extensions. */

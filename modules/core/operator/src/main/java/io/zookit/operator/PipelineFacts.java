@@ -3,8 +3,8 @@ package io.zookit.operator;
 import io.zookit.integrity.DataState;
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.monitoring.Metrics;
-import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.words.ConnectionFacts;
 import io.zookit.monitoring.words.ConnectionFacts.Service;
 import io.zookit.monitoring.words.MachineFacts;
@@ -16,9 +16,14 @@ import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.monitoring.words.ServerFacts.WatchTotals;
 import io.zookit.operation.Caller;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.setup.PipelineOptions;
+import io.zookit.pipeline.setup.PipelineParts;
+import io.zookit.pipeline.snapshot.SnapshotStatistics;
+import io.zookit.pipeline.stage.apply.DigestLog;
+import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.Session;
 import io.zookit.session.SessionTable;
@@ -30,10 +35,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,36 +48,51 @@ import org.jspecify.annotations.Nullable;
  * @param ensemble the data of an ensemble member, or {@code null} on a standalone server
  */
 record PipelineFacts(
-        PipelineCore core,
+        ServerContext server,
+        PipelineParts parts,
+        PipelineOptions options,
         String version,
         @Nullable EnsembleMemberFacts ensemble,
         Diagnostics diagnostics,
-        boolean acceptsRelays,
         Metrics metrics,
-        PipelineMetrics pipelineMetrics)
-        implements ServerFacts {
+        MemberStatusReport status,
+        OutstandingProposals proposals,
+        DigestLog digestLog,
+        SnapshotStatistics snapshots,
+        IntSupplier openConnections,
+        Startup startup)
+        implements ServerFacts, MetricRegistry.Source {
     /** The deadline that the expiry plugin returns for a session that it no longer tracks. */
     private static final long ENDING = -1;
 
+    /** The time of the startup on both clocks. */
+    record Startup(long monotonicMillis, long wallMillis) {
+        /** Converts a time of the monotonic clock to the wall clock as it was set at startup. */
+        long toWallMillis(long millis) {
+            return millis - monotonicMillis + wallMillis;
+        }
+    }
+
     ReplicaState state() {
-        return core.server.state();
+        return server.state();
     }
 
     ServerRole role() {
-        return core.server.role();
+        return server.role();
     }
 
     DataState dataState() {
-        return core.parts.repair().state().whileServing(serves());
-    }
-
-    Statistics statistics() {
-        return core.server.statistics();
+        return parts.repair().state().whileServing(serves());
     }
 
     @Override
     public void writeTo(Measurements measurements) {
-        pipelineMetrics.writeTo(measurements, this);
+        measurements.put("uptime", server.clock().monotonicMillis() - startup.monotonicMillis());
+        measurements.put("data_untrusted", dataState().isTrusted() ? 0 : 1);
+        measurements.put("data_at_risk", dataState() == DataState.AT_RISK ? 1 : 0);
+        measurements.put("data_check_count", parts.repair().checkCount());
+        measurements.put("data_damage_count", parts.repair().damageCount());
+        measurements.put("data_repair_count", parts.repair().repairCount());
     }
 
     @Override
@@ -87,17 +107,17 @@ record PipelineFacts(
 
     @Override
     public MemberStatus memberStatus(boolean trusted) {
-        return MemberStatusReport.of(this, trusted);
+        return status.of(this, trusted);
     }
 
     @Override
     public String mode() {
-        return role().readsOnly() ? "read-only" : core.parts.consensus().mode();
+        return role().readsOnly() ? "read-only" : parts.consensus().mode();
     }
 
     @Override
     public long logHangsMillis() {
-        return statistics().logHang().millis(core.parts.clock());
+        return server.statistics().logHang().millis(server.clock());
     }
 
     @Override
@@ -119,7 +139,7 @@ record PipelineFacts(
 
     @Override
     public @Nullable ProposalSizes proposalSizes() {
-        return role().leads() && !role().isStandalone() ? statistics().proposalSizes() : null;
+        return role().leads() && !role().isStandalone() ? server.statistics().proposalSizes() : null;
     }
 
     @Override
@@ -129,27 +149,27 @@ record PipelineFacts(
 
     @Override
     public Latency latency() {
-        return statistics().latency();
+        return server.statistics().latency();
     }
 
     @Override
     public long received() {
-        return statistics().received();
+        return server.statistics().received();
     }
 
     @Override
     public long sent() {
-        return statistics().sent();
+        return server.statistics().sent();
     }
 
     @Override
     public int connectionCount() {
-        return core.connectionCount();
+        return openConnections.getAsInt();
     }
 
     @Override
     public int outstanding() {
-        return core.proposals.queue().size();
+        return proposals.queue().size();
     }
 
     @Override
@@ -162,17 +182,9 @@ record PipelineFacts(
         return metrics.lines(this, machine);
     }
 
-    /** Returns how far back the history reaches, or empty if that is unknown. */
-    OptionalLong historyMillis() {
-        long since = statistics().historyStartMillis();
-        return since < 0
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, core.parts.clock().wallMillis() - since));
-    }
-
     @Override
     public Stream<ConnectionFacts> connections() {
-        return core.server.connections().stream().map(this::facts);
+        return server.connections().stream().map(this::facts);
     }
 
     private ConnectionFacts facts(ClientConnection connection) {
@@ -195,7 +207,7 @@ record PipelineFacts(
                 : new Service(
                         session.id(),
                         counted.lastOperation(),
-                        pipelineMetrics.wallMillis(connection.acceptedMillis()),
+                        startup.toWallMillis(connection.acceptedMillis()),
                         session.timeoutMillis(),
                         counted.lastXid(),
                         counted.lastZxid(),
@@ -216,7 +228,7 @@ record PipelineFacts(
 
     private Map<Long, List<Long>> byExpiry(SessionTable<ClientConnection> sessions) {
         Map<Long, List<Long>> byExpiry = new TreeMap<>();
-        long offset = core.parts.clock().wallMillis() - core.parts.clock().monotonicMillis();
+        long offset = server.clock().wallMillis() - server.clock().monotonicMillis();
         sessions.forEach(
                 session -> byExpiry.computeIfAbsent(deadlineMillis(session) + offset, unused -> new ArrayList<>())
                         .add(session.id()));
@@ -233,11 +245,11 @@ record PipelineFacts(
     @Override
     public Map<Long, List<ConnectionFacts>> connectionsByExpiry() {
         Map<Long, List<ConnectionFacts>> byExpiry = new TreeMap<>();
-        long offset = core.parts.clock().wallMillis() - core.parts.clock().monotonicMillis();
-        for (ClientConnection connection : core.server.connections()) {
+        long offset = server.clock().wallMillis() - server.clock().monotonicMillis();
+        for (ClientConnection connection : server.connections()) {
             Session<ClientConnection> session = connection.session();
             long deadlineMillis = session == null
-                    ? connection.acceptedMillis() + core.options.handshakeTimeoutMillis()
+                    ? connection.acceptedMillis() + options.handshakeTimeoutMillis()
                     : deadlineMillis(session);
             byExpiry.computeIfAbsent(deadlineMillis + offset, unused -> new ArrayList<>())
                     .add(facts(connection));
@@ -247,8 +259,8 @@ record PipelineFacts(
 
     /** Returns when a session expires if it stays inactive, or the current time if it is already expiring. */
     private long deadlineMillis(Session<ClientConnection> session) {
-        long deadline = core.parts.expiry().deadlineMillis(session.id());
-        return deadline == ENDING ? core.parts.clock().monotonicMillis() : deadline;
+        long deadline = parts.expiry().deadlineMillis(session.id());
+        return deadline == ENDING ? server.clock().monotonicMillis() : deadline;
     }
 
     @Override
@@ -269,7 +281,7 @@ record PipelineFacts(
 
     @Override
     public Stream<SessionWatches> watchesBySession() {
-        return core.server.connections().stream()
+        return server.connections().stream()
                 .filter(connection -> state().watches().watchCount(connection) > 0)
                 .map(connection -> new SessionWatches(
                         connection.sessionId(), state().watches().paths(connection)));
@@ -277,7 +289,7 @@ record PipelineFacts(
 
     @Override
     public long nowNanos() {
-        return core.parts.clock().monotonicNanos();
+        return server.clock().monotonicNanos();
     }
 
     @Override
@@ -298,30 +310,21 @@ record PipelineFacts(
 
     @Override
     public List<DigestAt> digests() {
-        return core.digests.entries();
+        return digestLog.entries();
     }
 
     @Override
     public SnapshotAt lastSnapshot() {
-        return statistics().lastSnapshot();
+        return snapshots.newest();
     }
 
     @Override
     public void resetServer() {
-        statistics().reset(bytesReceived());
+        server.metrics().reset();
     }
 
     @Override
     public void resetConnections() {
-        core.server.connections().forEach(connection -> connection.statistics().reset());
-    }
-
-    /** Returns the total bytes received in requests and four-letter commands. */
-    long bytesReceived() {
-        long bytes = 0;
-        for (ClientConnection connection : core.server.connections()) {
-            bytes += connection.input().receivedBytes();
-        }
-        return statistics().bytesReceived(bytes);
+        server.connections().forEach(connection -> connection.statistics().reset());
     }
 }

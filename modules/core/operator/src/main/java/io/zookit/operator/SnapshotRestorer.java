@@ -1,11 +1,13 @@
 package io.zookit.operator;
 
 import io.zookit.monitoring.Inspection;
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.persistence.SnapshotTree;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.memory.MemoryAccount;
+import io.zookit.pipeline.memory.monitor.HeapMonitor;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
 import io.zookit.session.Session;
@@ -17,6 +19,7 @@ import io.zookit.tree.TreeOptions;
 import io.zookit.tree.TreeReplacement;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -38,36 +41,43 @@ final class SnapshotRestorer {
 
     private final Inspection inspection;
     private final PipelineFacts facts;
-    private final PipelineCore core;
     private final OutstandingProposals proposals;
     private final ProposeStage propose;
-    private final Runnable pause;
+    private final HeapMonitor heap;
+    private final MemoryAccount memory;
+    private final DiskSpaceMonitor diskSpace;
+    private final Summary restoreMillis;
+    private final AtomicLong failures = new AtomicLong();
 
-    /**
-     * Prepares a restore.
-     *
-     * @param pause waits briefly, and throws if the calling thread is interrupted
-     */
-    SnapshotRestorer(Inspection inspection, PipelineFacts facts, Runnable pause) {
+    SnapshotRestorer(
+            Inspection inspection,
+            PipelineFacts facts,
+            OutstandingProposals proposals,
+            ProposeStage propose,
+            HeapMonitor heap,
+            MemoryAccount memory,
+            DiskSpaceMonitor diskSpace) {
         this.inspection = inspection;
         this.facts = facts;
-        this.core = facts.core();
-        this.proposals = core.proposals;
-        this.propose = core.propose;
-        this.pause = pause;
+        this.proposals = proposals;
+        this.propose = propose;
+        this.heap = heap;
+        this.memory = memory;
+        this.diskSpace = diskSpace;
+        this.restoreMillis = facts.server().metrics().summary("restore_time");
+        facts.server().metrics().gauge("restore_error_count", failures::get);
     }
 
     long restore(Consumer<SnapshotSink> content) {
-        Statistics statistics = facts.statistics();
-        long beganMillis = core.parts.clock().monotonicMillis();
+        long beganMillis = facts.server().clock().monotonicMillis();
         try {
             long zxid = replace(content);
-            long tookMillis = core.parts.clock().monotonicMillis() - beganMillis;
-            statistics.restoreMillis().add(tookMillis);
+            long tookMillis = facts.server().clock().monotonicMillis() - beganMillis;
+            restoreMillis.add(tookMillis);
             LOG.info("Restored the data from the snapshot in {} ms, at zxid 0x{}", tookMillis, Long.toHexString(zxid));
             return zxid;
         } catch (RuntimeException failure) {
-            statistics.restoreFailures().incrementAndGet();
+            failures.incrementAndGet();
             LOG.warn("Failed to restore the data from a snapshot: {}", failure.getMessage());
             throw failure;
         }
@@ -79,20 +89,20 @@ final class SnapshotRestorer {
      * start of the restore, and the snapshot's size at the end of the restore.
      */
     private long snapshotBytesMax() {
-        long used = core.heap.usedBytes();
-        long heap = used + core.memory.freeBytes();
-        long fits = Math.min(heap - used, heap / 2);
-        return Math.min(fits - used, core.heap.headroomBytes()) + used;
+        long used = heap.usedBytes();
+        long available = used + memory.freeBytes();
+        long fits = Math.min(available - used, available / 2);
+        return Math.min(fits - used, heap.headroomBytes()) + used;
     }
 
     private long replace(Consumer<SnapshotSink> content) {
-        TreeOptions options = new TreeOptions(false, core.options.extendedTypes());
+        TreeOptions options = new TreeOptions(false, facts.options().extendedTypes());
         long bytesMax = inspection.callOnStateThread(() -> {
             requireLead();
             return snapshotBytesMax();
         });
         SnapshotTree loading = new SnapshotTree(
-                new DataTree(options), core.options.limits().sizes().heap().layout(), bytesMax);
+                new DataTree(options), facts.options().limits().sizes().heap().layout(), bytesMax);
         content.accept(loading);
         DataTree wanted = loading.finish();
         LOG.info("Restoring {} znodes from a snapshot; closing all sessions", wanted.nodeCount());
@@ -129,7 +139,7 @@ final class SnapshotRestorer {
                 return step.getAsBoolean();
             });
             if (more && !inspection.callOnStateThread(() -> proposals.hasCredit())) {
-                pause.run();
+                Inspection.pause();
             }
         }
     }
@@ -141,7 +151,7 @@ final class SnapshotRestorer {
                             + " of this server is: "
                             + facts.mode());
         }
-        if (core.diskSpace.isLow()) {
+        if (diskSpace.isLow()) {
             throw new ServerBusyException("not enough free disk space to restore");
         }
     }
@@ -171,7 +181,7 @@ final class SnapshotRestorer {
             requireLead();
             return proposals.isInFlight(last);
         })) {
-            pause.run();
+            Inspection.pause();
         }
         return last;
     }

@@ -88,7 +88,7 @@ public final class Pipeline implements AutoCloseable {
         admission = new AdmissionControl(
                 options.limits(), core.diskSpace, !server.role().isStandalone(), core.violations, rates, core.replies);
         timer = new CycleTimer(server.clock(), core.executor::schedule, core.parts.workers());
-        core.cycle(dutyCycle(commands, moreTimers)::run);
+        core.stateThread.cycle(dutyCycle(commands, moreTimers)::run);
     }
 
     private DutyCycle dutyCycle(CommandHandler commands, List<TimedTask> moreTimers) {
@@ -105,7 +105,7 @@ public final class Pipeline implements AutoCloseable {
                 core.violations,
                 replication.writes());
         HandshakeTimeouts handshakes = new HandshakeTimeouts(
-                accept.accepted(), core.options.handshakeTimeoutMillis(), commands::isResponding, server.statistics());
+                accept.accepted(), core.options.handshakeTimeoutMillis(), commands::isResponding, server.metrics());
         ClosedConnections closed = new ClosedConnections(
                 server,
                 accept,
@@ -177,7 +177,8 @@ public final class Pipeline implements AutoCloseable {
      */
     public void start(ClientAddresses addresses) {
         core.log.start();
-        core.diskSpace.start(core.parts.workers(), failure -> core.fail("the check of the free disk space", failure));
+        core.diskSpace.start(
+                core.parts.workers(), failure -> core.stateThread.fail("the check of the free disk space", failure));
         core.snapshots.start();
         timer.start();
         core.parts.consensus().start(replication.replica(), core.commit.committedZxid());
@@ -202,7 +203,7 @@ public final class Pipeline implements AutoCloseable {
     /** Stops the pipeline. Unacknowledged writes may be lost. The transport must already be closed. Idempotent. */
     @Override
     public void close() {
-        core.stop();
+        core.stateThread.stop();
         core.port.close();
         timer.close();
         core.authenticate.close();

@@ -2,6 +2,7 @@ package io.zookit.pipeline;
 
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.audit.AuditedWrites;
+import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.operation.DataLimit;
 import io.zookit.operation.EventAccess;
 import io.zookit.operation.Extensions;
@@ -22,6 +23,7 @@ import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.SnapshotOptions;
+import io.zookit.pipeline.snapshot.SnapshotStatistics;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.stage.accept.ClientPort;
 import io.zookit.pipeline.stage.apply.ApplyStage;
@@ -48,6 +50,8 @@ import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.CycleClock;
 import io.zookit.pipeline.thread.StateExecutor;
 import io.zookit.pipeline.thread.StateTaskQueue;
+import io.zookit.pipeline.thread.StateThread;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -57,6 +61,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Builds the components that are the same on every server, each after those that it calls. A {@link Replication} is built on them, and a
  * {@link Pipeline} then adds the stages that take requests from clients.
+ *
+ * <p>Only the classes that wire a server may use this one. Every other class receives the components that it needs.
  */
 public final class PipelineCore {
     private static final Logger LOG = LoggerFactory.getLogger(PipelineCore.class);
@@ -70,6 +76,7 @@ public final class PipelineCore {
     public final AccessPlugins access;
 
     // Scheduling.
+    public final StateThread stateThread;
     public final StateExecutor executor;
     public final StateTaskQueue tasks;
     public final CycleClock cycleClock = new CycleClock();
@@ -111,11 +118,6 @@ public final class PipelineCore {
     final RequestObserver observer;
     final AtomicInteger openConnections = new AtomicInteger();
 
-    /** The components schedule cycles, and a cycle calls them all, so the pipeline sets this last. */
-    private BooleanSupplier cycle = () -> false;
-
-    private volatile boolean stopped;
-
     public PipelineCore(
             PipelineParts parts,
             PipelineOptions options,
@@ -131,8 +133,9 @@ public final class PipelineCore {
         this.observer = observer;
         ReplicaState state = server.state();
         Limits limits = options.limits();
-        executor = new StateExecutor(this::runCycle, parts.transport());
-        tasks = new StateTaskQueue(executor::schedule);
+        stateThread = new StateThread(parts.transport(), parts.workers(), this::failed);
+        executor = stateThread.executor();
+        tasks = stateThread.tasks();
         bookkeeping = new BackgroundTasks(parts.workers(), "bookkeeping");
 
         violations = new LimitViolations(parts.clock());
@@ -140,19 +143,20 @@ public final class PipelineCore {
         dataLimit.error(limits.capacityError());
         memory = new MemoryAccount(options.memory());
         LogGrowthCounter growth = new LogGrowthCounter(recovered.replayed(), recovered.replayedBytes());
-        diskSpace = new DiskSpaceMonitor(parts.storage(), growth, limits.freeSpace(), () -> Snapshots.dataBytes(state));
+        diskSpace = new DiskSpaceMonitor(parts.storage(), growth, limits.freeSpace(), state::snapshotBytes);
         connectRate = new ConnectRateLimiter(new TokenBucket(limits.connections(), parts.random()), violations);
 
-        log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), this::fail);
+        log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), stateThread::fail);
+        long snapshotZxid = recovered.snapshotZxid();
+        SnapshotAt loaded =
+                new SnapshotAt(snapshotZxid, parts.storage().snapshots().completedMillis(snapshotZxid));
         snapshots = new Snapshots(
                 server,
                 diskSpace,
                 parts.storage(),
                 growth,
-                log::requestRoll,
-                log::syncedZxid,
-                executor::schedule,
-                consensus.snapshotTaken(),
+                new Snapshots.Hooks(log::requestRoll, log::syncedZxid, executor::schedule, consensus.snapshotTaken()),
+                new SnapshotStatistics(server, loaded),
                 parts.workers(),
                 parts.random(),
                 new SnapshotOptions(options.snapshots(), options.retention(), options.digest()));
@@ -196,6 +200,7 @@ public final class PipelineCore {
                 parts.clock(),
                 options.authTimeoutMillis(),
                 parts.threads().apply("auth"));
+        List.of(violations, memory, heap, diskSpace, connectRate, authenticate).forEach(server.metrics()::register);
     }
 
     /** Creates the tracker of session timeouts, for a {@link Replication}. */
@@ -249,34 +254,8 @@ public final class PipelineCore {
         txnFactory.limits(requestLimits);
     }
 
-    /** @param work runs one cycle, and returns whether it has left work for the next */
-    void cycle(BooleanSupplier work) {
-        cycle = work;
-    }
-
-    private void runCycle() {
-        try {
-            if (!stopped && cycle.getAsBoolean()) {
-                executor.continueLater();
-            }
-        } catch (RuntimeException | Error bug) {
-            fail("the request pipeline", bug);
-        }
-    }
-
-    /** Stops the cycles and the log, and reports an error that the server cannot survive. Thread-safe. */
-    public void fail(String where, Throwable cause) {
-        stop();
+    private void failed(String where, Throwable cause) {
         log.queue().end();
         parts.fatal().stop(where, cause);
-    }
-
-    void stop() {
-        stopped = true;
-    }
-
-    /** Returns whether the state thread runs no more cycles. Thread-safe. */
-    public boolean isStopped() {
-        return stopped;
     }
 }

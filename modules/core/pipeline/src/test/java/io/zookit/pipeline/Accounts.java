@@ -1,6 +1,7 @@
 package io.zookit.pipeline;
 
 import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryAccount;
@@ -22,6 +23,6 @@ public final class Accounts {
     }
 
     public static ReplyStage replies() {
-        return new ReplyStage(new Statistics(), unlimited(), (limit, message) -> {}, false);
+        return new ReplyStage(new Statistics(new MetricRegistry()), unlimited(), (limit, message) -> {}, false);
     }
 }

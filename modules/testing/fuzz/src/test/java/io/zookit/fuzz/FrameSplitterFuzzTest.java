@@ -8,6 +8,7 @@ import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
@@ -73,7 +74,8 @@ class FrameSplitterFuzzTest {
             FRAME_BYTES_MAX,
             memory,
             new LimitViolations(ServerClock.system()));
-    private final ReplyStage replies = new ReplyStage(new Statistics(), memory, (limit, message) -> {}, false);
+    private final ReplyStage replies =
+            new ReplyStage(new Statistics(new MetricRegistry()), memory, (limit, message) -> {}, false);
 
     FrameSplitterFuzzTest() {
         ring.addGatingSequences(poller.getSequence());

@@ -6,7 +6,8 @@ import io.zookit.member.state.MoveRecords;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.Counter;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
@@ -47,7 +48,8 @@ public final class RequestForwarder {
     private final ResponseSequencer responses;
     private final MemberRole role;
     private final ServerClock clock;
-    private final Statistics statistics;
+    private final Counter resumedSessions;
+    private final Summary proposalLatency;
     private final OrphanedWrites orphans;
     private final ForwardedCxids cxids;
     private final ArrayDeque<InFlight> syncs = new ArrayDeque<>();
@@ -62,12 +64,14 @@ public final class RequestForwarder {
         this.state = server.state();
         this.role = server.role();
         this.clock = server.clock();
-        this.statistics = server.statistics();
         this.server = server;
         this.proposals = proposals;
         this.responses = responses;
         this.orphans = new OrphanedWrites(responses);
         this.cxids = new ForwardedCxids(role, ids.serverByte(), (int) clock.wallMillis());
+        this.resumedSessions = server.metrics().counter("connection_revalidate_count");
+        this.proposalLatency = server.metrics().summary("proposal_latency");
+        server.metrics().gauge("learner_proposal_received_count", proposalLatency::count);
     }
 
     // ---- writes
@@ -107,7 +111,7 @@ public final class RequestForwarder {
         }
         InFlight write = inFlight(logged);
         write.leaderDigest(logged.digest());
-        statistics.proposed(clock.wallMillis() - logged.header().timeMillis());
+        proposalLatency.add(Math.max(0, clock.wallMillis() - logged.header().timeMillis()));
         proposals.addReceived(write, record);
     }
 
@@ -230,16 +234,22 @@ public final class RequestForwarder {
                 .forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null));
     }
 
+    /** Requests that the leader confirm a resumed session, without logging a move. */
+    public void revalidate(long sessionId, int timeoutMillis) {
+        resumedSessions.increment();
+        server.ensemble().revalidate(sessionId, timeoutMillis);
+    }
+
     /** Requests that the leader log the move of a session to this server. */
     public void move(long sessionId, int timeoutMillis, int token) {
-        statistics.countResumed();
+        resumedSessions.increment();
         server.ensemble()
                 .forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body(timeoutMillis), null));
     }
 
     /** Requests a move on the condition that the session has no newer connection after a zxid. */
     public void moveIfLatest(long sessionId, int timeoutMillis, int token, long cursor) {
-        statistics.countResumed();
+        resumedSessions.increment();
         byte[] body = ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
                 .putInt(timeoutMillis)
                 .putLong(cursor)

@@ -7,6 +7,8 @@ import io.zookit.member.state.MemberChannel;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.write.LeaderRequestHandler;
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.propose.ContainerReaper;
@@ -21,7 +23,7 @@ import java.util.OptionalLong;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class RoleTransitions {
+public final class RoleTransitions implements MetricRegistry.Source {
     private final MemberRole role;
     private final ServerClock clock;
     private final ApplyStage apply;
@@ -65,6 +67,7 @@ public final class RoleTransitions {
         this.readOnly = readOnly;
         this.sinceMillis = clock.monotonicMillis();
         startLeaderWait(sinceMillis);
+        server.metrics().register(this);
     }
 
     private void startLeaderWait(long nowMillis) {
@@ -108,14 +111,14 @@ public final class RoleTransitions {
         return sinceMillis;
     }
 
-    /** Returns the durations of the periods without a leader. */
-    public Summary unavailableMillis() {
-        return unavailableMillis;
-    }
-
-    /** Returns how many times a role has ended and the server has started looking for a leader. */
-    public long lookingCount() {
-        return lookingCount;
+    @Override
+    public void writeTo(Measurements measurements) {
+        measurements.put("looking_count", lookingCount);
+        measurements.put("unavailable_time", unavailableMillis);
+        measurements.put("leader_unavailable_time", unavailableMillis);
+        if (role.leads()) {
+            measurements.put("leader_uptime", clock.monotonicMillis() - sinceMillis);
+        }
     }
 
     /**

@@ -202,8 +202,7 @@ public final class MemberSessions implements SessionRoute {
         fence(sessionId, SessionEvent.MOVE_REQUESTED, Closure.FINAL);
         awaitingRevalidation.find(sessionId).forEach(earlier -> replies.disconnect(earlier.connection()));
         awaitingRevalidation.add(sessionId, connect);
-        server.statistics().countResumed();
-        server.ensemble().revalidate(sessionId, connect.timeoutMillis());
+        forwarder.revalidate(sessionId, connect.timeoutMillis());
     }
 
     /**

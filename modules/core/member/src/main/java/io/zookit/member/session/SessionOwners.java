@@ -110,6 +110,7 @@ public final class SessionOwners {
         this.propose = propose;
         this.replies = replies;
         this.moves = moves;
+        server.metrics().gauge("revalidate_count", () -> revalidations);
     }
 
     private @Nullable Session<ClientConnection> find(long sessionId) {
@@ -334,11 +335,6 @@ public final class SessionOwners {
             pendingRevalidations.remove();
             server.ensemble().revalidated(next.learner(), next.sessionId(), next.accepted() && session != null);
         }
-    }
-
-    /** Returns the number of session revalidations and moves that learners have requested since startup. */
-    public long revalidationCount() {
-        return revalidations;
     }
 
     /**

@@ -41,7 +41,7 @@ public final class Measurements {
     }
 
     /** Returns the value of a gauge or counter, or 0 if it was not measured. */
-    Number number(String name) {
+    public Number number(String name) {
         return numbers.getOrDefault(name, 0L);
     }
 

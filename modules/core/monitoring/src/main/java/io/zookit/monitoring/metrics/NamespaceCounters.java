@@ -1,20 +1,21 @@
 package io.zookit.monitoring.metrics;
 
-import java.util.Map;
-
 /**
  * Byte counts per namespace, which is the first element of a path: {@code app} for {@code /app/lock}. Long names are
  * truncated. Not thread-safe.
  */
-public final class NamespaceCounters {
+public final class NamespaceCounters implements MetricRegistry.Source {
+    private final String metric;
     private final KeyedSummaries summaries = new KeyedSummaries();
     /** Caches the last namespace, because consecutive requests usually share it. */
     private String lastName = "";
 
     private Summary last = new Summary();
 
-    /** Creates empty counts. */
-    public NamespaceCounters() {}
+    /** @param metric the name under which the counts are reported */
+    public NamespaceCounters(String metric) {
+        this.metric = metric;
+    }
 
     /**
      * Records a request for a znode.
@@ -34,14 +35,14 @@ public final class NamespaceCounters {
         last.add(bytes);
     }
 
-    /** Discards all counts. */
+    @Override
     public void reset() {
         summaries.reset();
         lastName = "";
     }
 
-    /** Returns a snapshot of the counts, sorted by namespace. */
-    public Map<String, SummarySnapshot> values() {
-        return summaries.values();
+    @Override
+    public void writeTo(Measurements measurements) {
+        measurements.put(metric, summaries.values());
     }
 }

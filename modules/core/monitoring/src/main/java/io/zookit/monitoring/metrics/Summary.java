@@ -45,6 +45,13 @@ public final class Summary {
         return new Summary(NANOS_PER_MILLI, 0);
     }
 
+    /** Returns a summary of one value. */
+    public static Summary of(long value) {
+        Summary summary = new Summary();
+        summary.add(value);
+        return summary;
+    }
+
     /**
      * Adds a value.
      *

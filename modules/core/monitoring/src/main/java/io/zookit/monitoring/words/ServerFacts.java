@@ -1,6 +1,5 @@
 package io.zookit.monitoring.words;
 
-import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
 import java.util.List;
@@ -82,9 +81,6 @@ public interface ServerFacts {
      * {@code zk_} prefix.
      */
     Map<String, Number> metrics(MachineFacts machine);
-
-    /** Writes the metrics that are derived from the server state. */
-    void writeTo(Measurements measurements);
 
     /** Returns all connections. Each is inspected lazily, as the stream is consumed. */
     Stream<ConnectionFacts> connections();

@@ -89,12 +89,12 @@ class MetricCatalogTest {
 
     @Test
     void keyAppearsInTheLineNameAndAsALabel() {
-        NamespaceCounters reads = new NamespaceCounters();
+        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
         reads.add("/app/lock", 10);
         reads.add("/app", 20);
         reads.add("/apple", 1);
         reads.add("/", 99);
-        measurements.put("read_per_namespace", reads.values());
+        reads.writeTo(measurements);
         Map<String, Number> lines = catalogue.lines(measurements);
         assertEquals(30L, lines.get("sum_app_read_per_namespace"));
         assertEquals(1L, lines.get("cnt_apple_read_per_namespace"));
@@ -108,10 +108,10 @@ class MetricCatalogTest {
 
     @Test
     void aKeyIsOneWordInTheNameOfALine() {
-        NamespaceCounters writes = new NamespaceCounters();
+        NamespaceCounters writes = new NamespaceCounters("write_per_namespace");
         writes.add("/my app's \u00e4", 10);
         writes.add("/my-app.v2", 10);
-        measurements.put("write_per_namespace", writes.values());
+        writes.writeTo(measurements);
         Map<String, Number> lines = catalogue.lines(measurements);
         assertEquals(1L, lines.get("cnt_my_app_s___write_per_namespace"));
         assertEquals(1L, lines.get("cnt_my-app.v2_write_per_namespace"));
@@ -122,11 +122,11 @@ class MetricCatalogTest {
 
     @Test
     void keysWithTheSameSanitizedNameAreMerged() {
-        NamespaceCounters reads = new NamespaceCounters();
+        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
         reads.add("/配置", 10);
         reads.add("/配置", 12);
         reads.add("/数据", 5);
-        measurements.put("read_per_namespace", reads.values());
+        reads.writeTo(measurements);
         Map<String, Number> lines = catalogue.lines(measurements);
         assertEquals(3L, lines.get("cnt____read_per_namespace"));
         assertEquals(27L, lines.get("sum____read_per_namespace"));
@@ -150,11 +150,12 @@ class MetricCatalogTest {
 
     @Test
     void keysAreBoundedAndNoValueIsLost() {
-        NamespaceCounters reads = new NamespaceCounters();
+        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
         for (int i = 0; i < 1000; i++) {
             reads.add("/n" + i, 1);
         }
-        Map<String, SummarySnapshot> values = reads.values();
+        reads.writeTo(measurements);
+        Map<String, SummarySnapshot> values = measurements.values("read_per_namespace");
         assertEquals(KeyedSummaries.KEYS_MAX + 1, values.size());
         assertEquals(
                 1000 - KeyedSummaries.KEYS_MAX,
@@ -185,9 +186,9 @@ class MetricCatalogTest {
     /** The key is the same before and after the reset, and its summary is another one. */
     @Test
     void resetClearsTheQuantilesOfAKey() {
-        NamespaceCounters reads = new NamespaceCounters();
+        NamespaceCounters reads = new NamespaceCounters("read_per_namespace");
         Function<Long, List<String>> reportedAt = now -> {
-            measurements.put("read_per_namespace", reads.values());
+            reads.writeTo(measurements);
             return texts(metrics(now).get("read_per_namespace"));
         };
         for (int i = 0; i < 3; i++) {

@@ -7,10 +7,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NamespaceCountersTest {
-    private final NamespaceCounters namespaces = new NamespaceCounters();
+    private final NamespaceCounters namespaces = new NamespaceCounters("bytes");
+
+    private Map<String, SummarySnapshot> values() {
+        Measurements measurements = new Measurements();
+        namespaces.writeTo(measurements);
+        return measurements.values("bytes");
+    }
 
     private long sum(String name) {
-        return namespaces.values().getOrDefault(name, new Summary().values()).sum();
+        return values().getOrDefault(name, new Summary().values()).sum();
     }
 
     @Test
@@ -21,7 +27,7 @@ class NamespaceCountersTest {
         namespaces.add("/", 8);
         assertEquals(3, sum("app"));
         assertEquals(4, sum("application"));
-        assertEquals(2, namespaces.values().size());
+        assertEquals(2, values().size());
     }
 
     /** Clients choose the names, and each may be as long as a request. */
@@ -32,7 +38,7 @@ class NamespaceCountersTest {
         namespaces.add("/" + longest + "/lock", 2);
         namespaces.add("/short", 4);
         namespaces.add("/" + longest, 8);
-        Map<String, SummarySnapshot> all = namespaces.values();
+        Map<String, SummarySnapshot> all = values();
         assertEquals(2, all.size());
         assertTrue(all.keySet().stream().allMatch(name -> name.length() <= 303), "a name is kept whole");
         assertEquals(11, sum("x".repeat(300) + "..."));

@@ -1,7 +1,6 @@
 package io.zookit.monitoring.words;
 
 import io.zookit.monitoring.admin.ResponseFields;
-import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
 import java.util.List;
@@ -88,11 +87,6 @@ public final class FixedFacts implements ServerFacts {
     @Override
     public long lastZxid() {
         return 0x100000003L;
-    }
-
-    @Override
-    public void writeTo(Measurements measurements) {
-        measurements.put("ephemerals_count", 1);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Queue;
  */
 public final class ClosedConnections {
     private final ServerContext server;
+    private final ReceivedBytes receivedBytes;
     private final AcceptStage accept;
     private final HandshakeTimeouts handshakes;
     private final RunQueue runQueue;
@@ -57,6 +58,7 @@ public final class ClosedConnections {
             WriteRoute route,
             RequestObserver observer) {
         this.server = server;
+        this.receivedBytes = server.metrics().register(new ReceivedBytes(this::bytesOfOpenConnections));
         this.accept = accept;
         this.handshakes = handshakes;
         this.runQueue = runQueue;
@@ -75,7 +77,10 @@ public final class ClosedConnections {
             handshakes.remove(closed);
             unread.closed(closed);
             server.state().watches().removeAll(closed);
-            server.statistics().countClosed(closed.input().receivedBytes(), closed.session() != null);
+            receivedBytes.connectionClosed(closed.input().receivedBytes());
+            if (closed.session() != null) {
+                server.statistics().countDisconnected();
+            }
             if (closed.queue().isEmpty()) {
                 remove(closed);
             } else {
@@ -118,5 +123,11 @@ public final class ClosedConnections {
         if (closed.waitingCount() > 0) {
             completing.add(closed);
         }
+    }
+
+    private long bytesOfOpenConnections() {
+        return server.connections().stream()
+                .mapToLong(connection -> connection.input().receivedBytes())
+                .sum();
     }
 }

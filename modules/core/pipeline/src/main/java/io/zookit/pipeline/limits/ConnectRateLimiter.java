@@ -1,11 +1,13 @@
 package io.zookit.pipeline.limits;
 
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
 import io.zookit.spi.transport.PeerFacts;
 
 /** Applies the rate limit for connect requests. Not thread-safe; used only by the state thread. */
-public final class ConnectRateLimiter {
+public final class ConnectRateLimiter implements MetricRegistry.Source {
     private TokenBucket tokens;
     private final LimitListener limits;
 
@@ -39,8 +41,8 @@ public final class ConnectRateLimiter {
         return false;
     }
 
-    /** Returns the current probability that a connect request is dropped at random. */
-    public double dropProbability() {
-        return tokens.dropProbability();
+    @Override
+    public void writeTo(Measurements measurements) {
+        measurements.put("connection_drop_probability", tokens.dropProbability());
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.pipeline.memory;
 
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.operation.WatchLimits;
 import io.zookit.spi.MemoryBudget;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>The methods for connections, for plugins and for admitting requests are thread-safe. All others are used only by the state
  * thread.
  */
-public final class MemoryAccount {
+public final class MemoryAccount implements MetricRegistry.Source {
 
     /** The heap of an idle connection, including the state of the transport. */
     public static final int CONNECTION_BYTES = 2_048;
@@ -453,7 +454,7 @@ public final class MemoryAccount {
         return Math.max(Math.min(outputBytesMax, Long.MAX_VALUE / 2) / 2 * 3, freeBytes / 3 * 2) - outputBytes;
     }
 
-    /** Adds the metrics of client memory. */
+    @Override
     public void writeTo(Measurements measurements) {
         measurements.put("client_memory_bytes", clientBytes());
         measurements.put("plugin_memory_bytes", pluginBytes.get());

@@ -3,6 +3,7 @@ package io.zookit.pipeline.session;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.zookit.model.EphemeralOwner;
+import io.zookit.monitoring.metrics.Counter;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
@@ -43,6 +44,7 @@ public final class SessionTracker implements TimedTask {
     private final ReplicaState state;
     private final ServerRole role;
     private final ServerContext server;
+    private final Counter expiredSessions;
     private final SessionExpiry expiry;
     private final ActivityListener activity;
     private final OutstandingProposals proposals;
@@ -78,6 +80,7 @@ public final class SessionTracker implements TimedTask {
         this.state = server.state();
         this.role = server.role();
         this.server = server;
+        this.expiredSessions = server.metrics().counter("stale_sessions_expired");
         this.expiry = expiry;
         this.activity = activity;
         this.proposals = proposals;
@@ -238,7 +241,7 @@ public final class SessionTracker implements TimedTask {
 
     private void expire(Session<ClientConnection> session, String kind) {
         session.on(SessionEvent.EXPIRED);
-        server.statistics().countSessionExpired();
+        expiredSessions.increment();
         LOG.info("{} 0x{} expired after {} ms", kind, Long.toHexString(session.id()), session.timeoutMillis());
     }
 

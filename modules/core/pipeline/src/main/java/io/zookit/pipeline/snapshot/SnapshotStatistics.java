@@ -1,25 +1,60 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.persistence.PersistenceMetrics;
+import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.ServerClock;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Records the events of the snapshot writer and the purger in the server's statistics. Thread-safe. */
-record SnapshotStatistics(Statistics statistics, ServerClock clock) implements PersistenceMetrics {
+/** Records the events of the snapshot writer and the purger. Thread-safe. */
+public final class SnapshotStatistics implements PersistenceMetrics, MetricRegistry.Source {
+    private final ServerClock clock;
+    private final Summary writeMillis;
+    private final AtomicLong failures = new AtomicLong();
+    private volatile SnapshotAt newest;
+    private volatile long historyStartMillis = -1;
+
+    /** @param recovered the snapshot that the startup has loaded */
+    public SnapshotStatistics(ServerContext server, SnapshotAt recovered) {
+        this.clock = server.clock();
+        this.newest = recovered;
+        this.writeMillis = server.metrics().summary("snapshottime");
+        server.metrics().register(this);
+    }
+
+    public SnapshotAt newest() {
+        return newest;
+    }
+
+    /** Returns how far back the history reaches, or empty if that is unknown. */
+    public OptionalLong historySeconds() {
+        long since = historyStartMillis;
+        return since < 0 ? OptionalLong.empty() : OptionalLong.of(Math.max(0, clock.wallMillis() - since) / 1000);
+    }
+
     @Override
     public void snapshotWritten(long zxid, long tookMillis) {
-        statistics.snapshotMillis().add(tookMillis);
-        statistics.snapshotWritten(new SnapshotAt(zxid, clock.wallMillis()));
+        writeMillis.add(tookMillis);
+        newest = new SnapshotAt(zxid, clock.wallMillis());
     }
 
     @Override
     public void snapshotFailed() {
-        statistics.snapshotFailures().incrementAndGet();
+        failures.incrementAndGet();
     }
 
     @Override
     public void historyStart(long millis) {
-        statistics.historyStartMillis(millis);
+        historyStartMillis = millis;
+    }
+
+    @Override
+    public void writeTo(Measurements measurements) {
+        measurements.put("snapshot_error_count", failures.get());
+        historySeconds().ifPresent(seconds -> measurements.put("history_reach_seconds", seconds));
     }
 }

@@ -1,7 +1,8 @@
 package io.zookit.pipeline.snapshot;
 
-import io.zookit.monitoring.Statistics;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.persistence.Recovery;
 import io.zookit.persistence.SnapshotPreloader;
 import io.zookit.pipeline.limits.SizeLimits;
@@ -13,7 +14,6 @@ import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnHistory;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.TreeOptions;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 
 /** Builds the state of a server from its storage. Used by one thread at a time. */
@@ -64,10 +64,20 @@ public final class StateLoader {
                 parts.random().nextLong(),
                 new ChildListCache(sizes.childLists(), sizes.childListBytes()),
                 history);
-        Statistics statistics = new Statistics();
-        long zxid = recovered.snapshotZxid();
-        statistics.snapshotWritten(
-                new SnapshotAt(zxid, parts.storage().snapshots().completedMillis(zxid)));
-        return new ServerContext(state, role, parts.clock(), statistics, ConcurrentHashMap.newKeySet());
+        ServerContext server = ServerContext.of(state, role, parts.clock());
+        server.metrics()
+                .register(new StartupMetrics(recovered.replayed(), recovered.snapshotMillis(), recovered.tookMillis()));
+        return server;
+    }
+
+    private record StartupMetrics(long replayed, long snapshotMillis, long tookMillis)
+            implements MetricRegistry.Source {
+        @Override
+        public void writeTo(Measurements measurements) {
+            measurements.put("startup_txns_loaded", Summary.of(replayed));
+            measurements.put("startup_snap_load_time", Summary.of(snapshotMillis));
+            measurements.put("startup_txns_load_time", Summary.of(tookMillis - snapshotMillis));
+            measurements.put("dbinittime", Summary.of(tookMillis));
+        }
     }
 }

@@ -1,5 +1,8 @@
 package io.zookit.pipeline.state;
 
+import io.zookit.monitoring.QuotaMetrics;
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.operation.Caller;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.session.Session;
@@ -14,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The replicated state (tree and global sessions) and the local state that depends on it (pending changes, local
  * sessions, watches and cached child lists). Not thread-safe; used only by the state thread.
  */
-public final class ReplicaState {
+public final class ReplicaState implements MetricRegistry.Source {
+    /** The estimated size of a znode in a snapshot, in addition to its path and data. */
+    public static final int SNAPSHOT_BYTES_PER_NODE = 80;
+
     private DataTree tree;
     private PendingTree pending;
     private final TxnHistory history;
@@ -90,5 +96,23 @@ public final class ReplicaState {
 
     public TxnHistory history() {
         return history;
+    }
+
+    /** Returns the estimated size of a snapshot. */
+    public long snapshotBytes() {
+        return tree.approximateDataBytes() + (long) tree.nodeCount() * SNAPSHOT_BYTES_PER_NODE;
+    }
+
+    @Override
+    public void writeTo(Measurements measurements) {
+        QuotaMetrics.writeTo(measurements, tree);
+        measurements.put("ttl_node_created_count", tree.ttlZnodesCreated());
+        measurements.put("ttl_node_deleted_count", tree.ttlZnodesDeleted());
+        measurements.put("ephemerals_count", tree.ephemeralCount());
+        measurements.put("approximate_data_size", tree.approximateDataBytes());
+        measurements.put("global_sessions", sessions.size());
+        measurements.put("local_sessions", localSessions.size());
+        measurements.put("response_packet_get_children_cache_hits", childLists.hits());
+        measurements.put("response_packet_get_children_cache_misses", childLists.misses());
     }
 }

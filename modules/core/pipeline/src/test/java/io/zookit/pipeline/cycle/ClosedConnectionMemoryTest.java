@@ -40,7 +40,7 @@ class ClosedConnectionMemoryTest {
     void theHandshakeTimeoutDoesNotKeepItBehindASilentConnection() {
         ClientConnection silent = new StandaloneFixture.Client().connection;
         HandshakeTimeouts timeouts = new HandshakeTimeouts(
-                new ArrayDeque<>(List.of(silent, connection)), 1_000, any -> false, fixture.server.statistics());
+                new ArrayDeque<>(List.of(silent, connection)), 1_000, any -> false, fixture.server.metrics());
 
         timeouts.remove(connection);
         assertEquals(1_000, timeouts.nextDeadlineMillis(0));

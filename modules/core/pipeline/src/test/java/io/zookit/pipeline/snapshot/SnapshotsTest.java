@@ -13,7 +13,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.persistence.JobRunner;
 import io.zookit.persistence.LearnerSnapshot;
 import io.zookit.persistence.ReplayBudget;
@@ -46,7 +46,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -278,15 +277,14 @@ class SnapshotsTest {
         });
         Storage storage = answering(Storage.class, arguments -> store);
         ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
+        ServerContext server = ServerContext.of(state, new ServerRole(), new SteppingClock());
         return new Snapshots(
-                new ServerContext(state, new ServerRole(), new SteppingClock(), new Statistics(), Set.of()),
+                server,
                 diskSpace,
                 storage,
                 log,
-                () -> {},
-                () -> Long.MAX_VALUE,
-                () -> {},
-                () -> {},
+                new Snapshots.Hooks(() -> {}, () -> Long.MAX_VALUE, () -> {}, () -> {}),
+                new SnapshotStatistics(server, new SnapshotAt(0, -1)),
                 worker,
                 new Random(1),
                 new SnapshotOptions(policy, retention, false));

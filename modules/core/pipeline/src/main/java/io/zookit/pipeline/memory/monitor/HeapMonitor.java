@@ -1,6 +1,7 @@
 package io.zookit.pipeline.memory.monitor;
 
 import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.operation.DataLimit;
 import io.zookit.pipeline.memory.HeapSettings;
 import io.zookit.pipeline.memory.MemoryAccount;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class HeapMonitor implements TimedTask {
+public final class HeapMonitor implements TimedTask, MetricRegistry.Source {
     private static final Logger LOG = LoggerFactory.getLogger(HeapMonitor.class);
 
     private static final int CHECK_INTERVAL_MILLIS = 50;
@@ -138,9 +139,8 @@ public final class HeapMonitor implements TimedTask {
         return limit.headroomBytes(state.tree(), state.sessions().size());
     }
 
-    /** Adds the metrics of the data limit and of client memory. */
+    @Override
     public void writeTo(Measurements measurements) {
-        memory.writeTo(measurements);
         measurements.put("data_heap_bytes", usedBytes());
         if (heap.dataBytes() != 0) {
             measurements.put("data_heap_limit_bytes", heap.dataBytes());

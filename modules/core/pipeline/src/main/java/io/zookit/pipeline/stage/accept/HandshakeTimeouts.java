@@ -1,6 +1,7 @@
 package io.zookit.pipeline.stage.accept;
 
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.Counter;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.thread.TimedTask;
 import java.util.LinkedHashSet;
@@ -24,7 +25,7 @@ public final class HandshakeTimeouts implements TimedTask {
     private final Set<ClientConnection> pending = new LinkedHashSet<>();
     private final int timeoutMillis;
     private final Predicate<ClientConnection> isAnswered;
-    private final Statistics statistics;
+    private final Counter expired;
 
     /**
      * Creates the timeout check.
@@ -36,11 +37,11 @@ public final class HandshakeTimeouts implements TimedTask {
             Queue<ClientConnection> accepted,
             int timeoutMillis,
             Predicate<ClientConnection> isAnswered,
-            Statistics statistics) {
+            MetricRegistry metrics) {
         this.accepted = accepted;
         this.timeoutMillis = timeoutMillis;
         this.isAnswered = isAnswered;
-        this.statistics = statistics;
+        this.expired = metrics.counter("sessionless_connections_expired");
     }
 
     @Override
@@ -55,7 +56,7 @@ public final class HandshakeTimeouts implements TimedTask {
             pending.remove(oldest);
             if (!settled) {
                 LOG.debug("{} closed: no session after {} ms", oldest.peer().remoteAddress(), timeoutMillis);
-                statistics.countConnectionWithoutSessionExpired();
+                expired.increment();
                 oldest.transport().close();
             }
         }

@@ -4,8 +4,9 @@ import io.zookit.model.Acl;
 import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.Statistics;
 import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.monitoring.metrics.MetricRegistry;
+import io.zookit.monitoring.metrics.NamespaceCounters;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.Caller;
 import io.zookit.operation.EventAccess;
@@ -19,6 +20,7 @@ import io.zookit.tree.TreeListener;
 import io.zookit.watch.WatchEventType;
 import io.zookit.watch.WatchTable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The APPLY stage. Applies committed transactions to the state in zxid order. Watch events are written before any
@@ -32,7 +34,7 @@ public final class ApplyStage {
 
     private final ReplicaState state;
     private final ServerClock clock;
-    private final Statistics statistics;
+    private final NamespaceCounters writtenBytes;
     private final OutstandingProposals proposals;
     private final ResponseSequencer responses;
     private final Listener listener;
@@ -58,11 +60,11 @@ public final class ApplyStage {
         this.state = server.state();
 
         this.clock = server.clock();
-        this.statistics = server.statistics();
+        this.writtenBytes = server.metrics().register(new NamespaceCounters("write_per_namespace"));
         this.proposals = proposals;
         this.responses = responses;
         this.listener = listener;
-        this.trigger = new WatchTrigger(state.watches(), access, statistics);
+        this.trigger = new WatchTrigger(state.watches(), access, server.metrics());
         this.digests = digests;
         this.audit = audit;
     }
@@ -109,7 +111,7 @@ public final class ApplyStage {
         state.history().applying(header);
         write.outcome(state.pending().apply(header, txn, trigger));
         state.history().applied(header, txn, write.recordBytes(), write.outcome());
-        statistics.countWritten(txn);
+        countWritten(txn);
         digests.applied(header.zxid(), state.tree());
         listener.applied(write, wallMillis);
         if (write.connection() != null) {
@@ -117,19 +119,41 @@ public final class ApplyStage {
         }
     }
 
+    private void countWritten(Txn txn) {
+        if (txn instanceof Txn.Create create) {
+            countWritten(create.path(), create.data());
+        } else if (txn instanceof Txn.SetData set) {
+            countWritten(set.path(), set.data());
+        } else if (txn instanceof Txn.Delete delete) {
+            countWritten(delete.path(), null);
+        } else if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
+            multi.parts().forEach(this::countWritten);
+        }
+    }
+
+    private void countWritten(String path, byte @Nullable [] data) {
+        writtenBytes.add(path, path.length() + (data == null ? 0 : data.length));
+    }
+
     /** Turns tree changes into watch events for the watchers that have read permission. */
     private static final class WatchTrigger implements TreeListener {
         private final WatchTable<Caller> watches;
         private final EventAccess access;
-        private final Statistics statistics;
+        private final Summary createdWatches;
+        private final Summary deletedWatches;
+        private final Summary changedWatches;
+        private final Summary childrenWatches;
         private long zxid;
         private int triggered;
         private int triggeredOnChildren;
 
-        WatchTrigger(WatchTable<Caller> watches, EventAccess access, Statistics statistics) {
+        WatchTrigger(WatchTable<Caller> watches, EventAccess access, MetricRegistry metrics) {
             this.watches = watches;
             this.access = access;
-            this.statistics = statistics;
+            this.createdWatches = metrics.summary("node_created_watch_count");
+            this.deletedWatches = metrics.summary("node_deleted_watch_count");
+            this.changedWatches = metrics.summary("node_changed_watch_count");
+            this.childrenWatches = metrics.summary("node_children_watch_count");
         }
 
         void begin(long changeZxid) {
@@ -144,7 +168,7 @@ public final class ApplyStage {
                         path,
                         parentPath,
                         (who, type, at, ofParent) -> deliver(who, type, at, ofParent ? parentAcl : acl));
-                count(statistics.createdWatches());
+                count(createdWatches);
             }
         }
 
@@ -155,7 +179,7 @@ public final class ApplyStage {
                         path,
                         parentPath,
                         (who, type, at, ofParent) -> deliver(who, type, at, ofParent ? parentAcl : acl));
-                count(statistics.deletedWatches());
+                count(deletedWatches);
             }
         }
 
@@ -163,7 +187,7 @@ public final class ApplyStage {
         public void dataChanged(String path, List<Acl> acl) {
             if (watches.watchCount() > 0) {
                 watches.fireDataChanged(path, (who, type, at, ofParent) -> deliver(who, type, at, acl));
-                count(statistics.changedWatches());
+                count(changedWatches);
             }
         }
 
@@ -174,7 +198,7 @@ public final class ApplyStage {
                 triggered = 0;
             }
             if (triggeredOnChildren > 0) {
-                statistics.childrenWatches().add(triggeredOnChildren);
+                childrenWatches.add(triggeredOnChildren);
                 triggeredOnChildren = 0;
             }
         }

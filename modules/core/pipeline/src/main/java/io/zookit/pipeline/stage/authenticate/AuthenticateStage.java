@@ -3,6 +3,8 @@ package io.zookit.pipeline.stage.authenticate;
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.model.Id;
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.auth.AuthExecutor;
 import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthLog;
@@ -44,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * <p>A connection is not read while its credentials are being verified. A client therefore has at most one attempt at a
  * time, and the steps of an exchange run in order.
  */
-public final class AuthenticateStage implements AutoCloseable {
+public final class AuthenticateStage implements AutoCloseable, MetricRegistry.Source {
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticateStage.class);
     /** The scheme that handles SASL requests, which do not name a scheme. */
     public static final String SASL = "sasl";
@@ -99,9 +101,9 @@ public final class AuthenticateStage implements AutoCloseable {
         this.unknown = new AuthExecutor("unknown", threads);
     }
 
-    /** Returns the number of denials since startup. */
-    public long denials() {
-        return denials.get();
+    @Override
+    public void writeTo(Measurements measurements) {
+        measurements.put("auth_failed_count", denials.get());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.zookit.pipeline.stage.log;
 
+import io.zookit.monitoring.metrics.Measurements;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.spi.storage.FreeSpace;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>A worker measures the free space, because that call blocks on a stalled network volume. The state thread only reads the
  * last measurement. Unless a method states otherwise, only the state thread calls it.
  */
-public final class DiskSpaceMonitor implements AutoCloseable {
+public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Source {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long INTERVAL_MILLIS = 1_000;
     /**
@@ -274,6 +276,15 @@ public final class DiskSpaceMonitor implements AutoCloseable {
 
     private long logRoom() {
         return free.logBytes() - (logGrowth.bytes() - loggedBytes) - (free.isShared() ? reservedBytes : 0);
+    }
+
+    @Override
+    public void writeTo(Measurements measurements) {
+        if (floor.bytesMax() != 0) {
+            measurements.put("bytes_before_free_space_floor", bytesBeforeFloor());
+            measurements.put("snapshot_bytes_before_free_space_floor", snapshotBytesBeforeFloor());
+            measurements.put("log_bytes_before_free_space_floor", logBytesBeforeFloor());
+        }
     }
 
     /** Stops the worker and waits for it. Call after the last cycle. */

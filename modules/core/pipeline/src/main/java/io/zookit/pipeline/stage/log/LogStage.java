@@ -2,7 +2,9 @@ package io.zookit.pipeline.stage.log;
 
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.Sequence;
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.LogStallTimer;
+import io.zookit.monitoring.metrics.MetricRegistry;
+import io.zookit.monitoring.metrics.Summary;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.storage.TransactionLog;
@@ -23,10 +25,15 @@ public final class LogStage implements EventHandler<LogEvent> {
     /** A batch that reaches this size is synced early, to bound response latency. */
     private static final int BATCH_BYTES_MAX = 4 << 20;
 
+    /** The threshold at which Apache ZooKeeper warns about a slow fsync. */
+    private static final long SLOW_SYNC_MILLIS = 1000;
+
     private final TransactionLog log;
     private final Consensus consensus;
     private final ServerClock clock;
-    private final Statistics statistics;
+    private final LogStallTimer stalls;
+    private final Summary syncMillis;
+    private final Summary batchSizes;
     private final RecordRing records;
     private final AtomicBoolean rollRequested = new AtomicBoolean();
     private Sequence taken = new Sequence();
@@ -37,12 +44,22 @@ public final class LogStage implements EventHandler<LogEvent> {
     private int batchTransactions;
 
     public LogStage(
-            TransactionLog log, Consensus consensus, ServerClock clock, Statistics statistics, RecordRing records) {
+            TransactionLog log,
+            Consensus consensus,
+            ServerClock clock,
+            LogStallTimer stalls,
+            MetricRegistry metrics,
+            RecordRing records) {
         this.log = log;
         this.consensus = consensus;
         this.clock = clock;
-        this.statistics = statistics;
+        this.stalls = stalls;
         this.records = records;
+        this.syncMillis = metrics.summary("fsynctime");
+        this.batchSizes = metrics.summary("sync_processor_batch_size");
+        metrics.gauge("slow_sync_count", () -> syncMillis.values().countFrom(SLOW_SYNC_MILLIS));
+        metrics.gauge("slowest_sync_ms", () -> syncMillis.values().greatest());
+        metrics.gauge("sync_processor_request_queued", () -> batchSizes.values().sum());
     }
 
     /** Requests a new log file after the next sync, so that old files can be purged whole. Thread-safe. */
@@ -72,15 +89,15 @@ public final class LogStage implements EventHandler<LogEvent> {
             sync(sequence);
         }
         if (work != null) {
-            statistics.logHang().begins(clock);
+            stalls.begins(clock);
             work.run();
-            statistics.logHang().ends();
+            stalls.ends();
         }
     }
 
     private void append(LogEvent event) {
         if (batchTransactions == 0) {
-            statistics.logHang().beginsWrite(event.zxid(), clock);
+            stalls.beginsWrite(event.zxid(), clock);
         }
         byte[] record = event.record();
         if (record == null) {
@@ -101,9 +118,9 @@ public final class LogStage implements EventHandler<LogEvent> {
         long began = clock.monotonicMillis();
         log.sync();
         long ended = clock.monotonicMillis();
-        statistics.syncMillis().add(ended - began);
-        statistics.syncBatch().add(batchTransactions);
-        statistics.logHang().endsWrite(ended);
+        syncMillis.add(ended - began);
+        batchSizes.add(batchTransactions);
+        stalls.endsWrite(ended);
         batchTransactions = 0;
         batchBytes = 0;
         syncedZxid = appendedZxid;

@@ -2,6 +2,7 @@ package io.zookit.pipeline.stage.log;
 
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.monitoring.LogStallTimer;
 import io.zookit.pipeline.setup.FatalErrorHandler;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.state.ServerContext;
@@ -30,7 +31,9 @@ public final class LogThread {
         // Records that are sent to other servers outlive their append, so each needs its own array.
         records = new RecordRing(server.role().isStandalone() ? RecordRing.BYTES : 0);
         queue = new LogQueue(ring, waiting, records, parts.workers()::pause);
-        stage = new LogStage(parts.storage().log(), parts.consensus(), server.clock(), server.statistics(), records);
+        LogStallTimer stalls = server.statistics().logHang();
+        stage = new LogStage(
+                parts.storage().log(), parts.consensus(), server.clock(), stalls, server.metrics(), records);
         reader = parts.workers().read("log", ring, stage, new StopOnException());
     }
 

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.stage.prepare;
 
+import io.zookit.monitoring.metrics.Counter;
 import io.zookit.operation.DataLimit;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
@@ -23,6 +24,7 @@ public final class ConnectHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectHandler.class);
 
     private final ServerContext server;
+    private final Counter connectRequests;
     private final ReplicaState state;
     private final ServerRole role;
     private final SessionRoute sessions;
@@ -39,6 +41,7 @@ public final class ConnectHandler {
             DataLimit dataLimit,
             PipelineOptions options) {
         this.server = server;
+        this.connectRequests = server.metrics().counter("connection_request_count");
         this.state = server.state();
         this.role = server.role();
         this.sessions = sessions;
@@ -58,7 +61,7 @@ public final class ConnectHandler {
         if (!connection.protocol().negotiate(connection, request)) {
             return;
         }
-        server.statistics().countConnectRequest();
+        connectRequests.increment();
         if (!sessions.accepts(connection, request)) {
             connection.protocol().notAccepted();
             replies.close(connection);

@@ -2,7 +2,7 @@ package io.zookit.pipeline.stage.reply;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.NamespaceCounters;
 import io.zookit.operation.AccessCheck;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.Limit;
@@ -26,7 +26,7 @@ import io.zookit.wire.JuteWriter;
 public final class ReadExecutor {
     private final ReplicaState state;
     private final ServerClock clock;
-    private final Statistics statistics;
+    private final NamespaceCounters readBytes;
     private final AccessControl access;
     private final ReplyStage replies;
     private final ResponseRecorder recorder;
@@ -42,7 +42,7 @@ public final class ReadExecutor {
             RequestLimits limits) {
         this.state = server.state();
         this.clock = server.clock();
-        this.statistics = server.statistics();
+        this.readBytes = server.metrics().register(new NamespaceCounters("read_per_namespace"));
         this.access = access;
         this.replies = replies;
         this.recorder = recorder;
@@ -86,7 +86,7 @@ public final class ReadExecutor {
         RequestBody body = request.body();
         String path = body == null ? null : body.znode();
         if (result == ErrorCode.OK && path != null) {
-            statistics.countRead(path, response.size() - start);
+            readBytes.add(path, response.size() - start);
         }
         return result;
     }

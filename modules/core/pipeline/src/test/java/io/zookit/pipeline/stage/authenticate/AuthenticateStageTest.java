@@ -12,6 +12,7 @@ import com.lmax.disruptor.RingBuffer;
 import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.Id;
+import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.auth.AuthExecutor;
 import io.zookit.pipeline.auth.AuthVerdict;
@@ -116,7 +117,9 @@ class AuthenticateStageTest {
             send(client(), "slow", credentials);
         }
         assertEquals(15, memory.accountedBytes() >> 20);
-        assertEquals(15, stage.denials());
+        Measurements measurements = new Measurements();
+        stage.writeTo(measurements);
+        assertEquals(15L, measurements.number("auth_failed_count"));
         send(client(), "quick", "ann");
         assertEquals("ann", verdict().proved().get(0).id());
 

@@ -8,7 +8,8 @@ import com.lmax.disruptor.BatchEventProcessor;
 import com.lmax.disruptor.BatchEventProcessorBuilder;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.LogStallTimer;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.Replica;
@@ -41,7 +42,8 @@ class LogQueueTest {
                 processors.get(0).halt();
             }
         });
-        LogStage stage = new LogStage(new EmptyLog(), consensus, ServerClock.system(), new Statistics(), records);
+        LogStage stage = new LogStage(
+                new EmptyLog(), consensus, ServerClock.system(), new LogStallTimer(), new MetricRegistry(), records);
         BatchEventProcessor<LogEvent> processor =
                 new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
         processors.add(processor);
@@ -86,7 +88,12 @@ class LogQueueTest {
     void theLogThreadMissesNoRoundOfTheConsensusAndEndsWhenItIsHalted() throws InterruptedException {
         BlockingQueue<Long> synced = new LinkedBlockingQueue<>();
         LogStage stage = new LogStage(
-                new EmptyLog(), new ListeningConsensus(synced::add), ServerClock.system(), new Statistics(), records);
+                new EmptyLog(),
+                new ListeningConsensus(synced::add),
+                ServerClock.system(),
+                new LogStallTimer(),
+                new MetricRegistry(),
+                records);
         BatchEventProcessor<LogEvent> processor =
                 new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
         ring.addGatingSequences(processor.getSequence());

@@ -3,7 +3,8 @@ package io.zookit.pipeline.stage.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.LogStallTimer;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.Replica;
@@ -18,7 +19,7 @@ class LogStageTest {
     private final List<String> calls = new ArrayList<>();
     private final RecordRing records = new RecordRing(RecordRing.BYTES);
     private boolean syncFails;
-    private final Statistics statistics = new Statistics();
+    private final LogStallTimer stalls = new LogStallTimer();
     private long nowMillis;
     private final ServerClock clock = new ServerClock() {
         @Override
@@ -32,7 +33,7 @@ class LogStageTest {
         }
     };
     private final LogStage stage =
-            new LogStage(new RecordingLog(), new RecordingConsensus(), clock, statistics, records);
+            new LogStage(new RecordingLog(), new RecordingConsensus(), clock, stalls, new MetricRegistry(), records);
 
     private void event(long zxid, int bytes, boolean endOfBatch) {
         LogEvent event = new LogEvent();
@@ -72,11 +73,11 @@ class LogStageTest {
     void theLogHangsFromTheFirstAppendToTheEndOfTheSync() {
         event(1, 10, false);
         nowMillis = 999;
-        assertEquals(0, statistics.logHang().millis(clock));
+        assertEquals(0, stalls.millis(clock));
         nowMillis = 3200;
-        assertEquals(3200, statistics.logHang().millis(clock));
+        assertEquals(3200, stalls.millis(clock));
         event(2, 10, true);
-        assertEquals(0, statistics.logHang().millis(clock));
+        assertEquals(0, stalls.millis(clock));
     }
 
     @Test

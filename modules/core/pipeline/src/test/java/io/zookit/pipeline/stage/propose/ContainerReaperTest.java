@@ -9,7 +9,6 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.Statistics;
 import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.setup.ReaperPolicy;
@@ -39,7 +38,7 @@ class ContainerReaperTest {
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
     private final ReplicaState state =
             new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
-    private final ServerContext server = new ServerContext(state, leading(), clock, new Statistics(), null);
+    private final ServerContext server = ServerContext.of(state, leading(), clock);
     private final OutstandingProposals proposals =
             new OutstandingProposals(server, Accounts.unlimited(), CREDITS, new LogGrowthCounter(0, 0), 0);
     private final ProposeStage propose =

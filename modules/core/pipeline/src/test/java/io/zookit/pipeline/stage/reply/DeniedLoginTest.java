@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.spi.transport.Connection;
@@ -51,7 +52,8 @@ class DeniedLoginTest {
     }
 
     private int deny(int xid, boolean saslRequest, boolean needsSasl) {
-        ReplyStage replies = new ReplyStage(new Statistics(), Accounts.unlimited(), (limit, message) -> {}, needsSasl);
+        ReplyStage replies = new ReplyStage(
+                new Statistics(new MetricRegistry()), Accounts.unlimited(), (limit, message) -> {}, needsSasl);
         replies.deny(new ClientConnection(1, new RecordingConnection(), replies, List.of(), 0), xid, saslRequest);
         assertTrue(silent.isClosed());
         answer.flip().getInt();

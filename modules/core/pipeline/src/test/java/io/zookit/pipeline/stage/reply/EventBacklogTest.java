@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.model.ErrorCode;
 import io.zookit.monitoring.Statistics;
+import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.pipeline.Accounts;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
@@ -26,7 +27,8 @@ class EventBacklogTest {
     private static final int MEGABYTE = 1 << 20;
 
     private final MemoryAccount memory = Accounts.of(MEGABYTE, 2 * MEGABYTE);
-    private final ReplyStage replies = new ReplyStage(new Statistics(), memory, (limit, message) -> {}, false);
+    private final ReplyStage replies =
+            new ReplyStage(new Statistics(new MetricRegistry()), memory, (limit, message) -> {}, false);
 
     private final class Watcher {
         final SilentConnection transport = new SilentConnection();

@@ -1,0 +1,194 @@
+package io.zookit.pipeline.snapshot;
+
+import io.zookit.persistence.ReplayBudget;
+import io.zookit.persistence.SnapshotPolicy;
+import io.zookit.pipeline.stage.log.LogGrowthCounter;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.tree.DataTree;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/** Decides when the next snapshot is due, and why. It reads no clock, and does no I/O. Not thread-safe. */
+final class SnapshotSchedule {
+    /** The minimum time between two snapshots that are taken only because the tree has shrunk. */
+    private static final long SHRINK_PAUSE_MILLIS = 2_000;
+
+    private static final long NOT_REQUESTED = Long.MAX_VALUE;
+
+    enum Reason {
+        NONE,
+        LOG_GROWTH,
+        LOG_REPLAYED,
+        REPLAY_BUDGET,
+        REQUEST,
+        FREE_SPACE
+    }
+
+    /** The decisions that depend on the free disk space. */
+    interface Disk {
+        /** Returns whether there is room for a snapshot whose only purpose is to shorten log replay. */
+        boolean hasRoomForEarlySnapshot();
+
+        /** Returns whether a purge needs a new snapshot to free the space of the log or, optionally, of deleted data. */
+        boolean needsSnapshotToPurge(long loggedBytes, boolean countsDeletedData);
+    }
+
+    private final ReplicaState state;
+    private final LogGrowthCounter logGrowth;
+    private final SnapshotPolicy policy;
+    private final Disk disk;
+    private final BooleanSupplier usesBlocks;
+    private final RandomGenerator random;
+    private int transactionsWanted;
+    private long requestedZxid = NOT_REQUESTED;
+
+    // The time and the counters at the start of the newest snapshot.
+    private long startedMillis = Long.MIN_VALUE;
+    private long transactionsBefore;
+    private long bytesBefore;
+    private long changesBefore;
+
+    /** The {@link ReplayBudget} for the newest snapshot, or for the recovered tree. */
+    private ReplayBudget budget;
+
+    /** Whether transactions were replayed, and no snapshot has started since. */
+    private boolean hasReplayed;
+
+    /** @param usesBlocks whether the newest snapshot consists of blocks, which load faster */
+    SnapshotSchedule(
+            ReplicaState state,
+            LogGrowthCounter logGrowth,
+            SnapshotPolicy policy,
+            Disk disk,
+            BooleanSupplier usesBlocks,
+            RandomGenerator random) {
+        this.state = state;
+        this.logGrowth = logGrowth;
+        this.policy = policy;
+        this.disk = disk;
+        this.usesBlocks = usesBlocks;
+        this.random = random;
+        this.transactionsWanted = drawNext();
+        this.budget = recoveredBudget();
+        this.hasReplayed = logGrowth.transactions() > 0;
+    }
+
+    /** Returns why a snapshot is due now. */
+    Reason reason(long nowMillis) {
+        Reason reason = reasonFromLog();
+        if (reason != Reason.NONE) {
+            return reason;
+        } else if (isRequestDue()) {
+            return Reason.REQUEST;
+        }
+        boolean countsDeletedData = nowMillis - SHRINK_PAUSE_MILLIS >= startedMillis;
+        boolean freesSpace = loggedTransactions() > 0 && disk.needsSnapshotToPurge(loggedBytes(), countsDeletedData);
+        return freesSpace ? Reason.FREE_SPACE : Reason.NONE;
+    }
+
+    /** Like {@link #reason}, but considers only the log since the start of the newest snapshot. */
+    Reason reasonFromLog() {
+        if (policy.isDue(transactionsWanted, loggedTransactions(), loggedBytes(), state.snapshotBytes())) {
+            return Reason.LOG_GROWTH;
+        } else if (followsReplay() && disk.hasRoomForEarlySnapshot()) {
+            return Reason.LOG_REPLAYED;
+        } else if (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && disk.hasRoomForEarlySnapshot()) {
+            return Reason.REPLAY_BUDGET;
+        }
+        return Reason.NONE;
+    }
+
+    /** Returns whether the next snapshot is the one that the policy requires after a replay. */
+    boolean followsReplay() {
+        return hasReplayed && policy.afterReplay();
+    }
+
+    /** Requests a snapshot that includes a zxid. Requests that arrive during a traversal share the next snapshot. */
+    void request(long zxid, boolean duringTraversal) {
+        requestedZxid = (duringTraversal && hasRequest()) ? Math.max(requestedZxid, zxid) : zxid;
+    }
+
+    /** Renews the request for a snapshot that was aborted. */
+    void retry(long zxid) {
+        requestedZxid = Math.min(requestedZxid, zxid);
+    }
+
+    /** Ends the request if a snapshot at this zxid is recent enough, and returns whether it is. */
+    boolean fulfillRequest(long zxid) {
+        if (zxid < requestedZxid) {
+            return false;
+        }
+        requestedZxid = NOT_REQUESTED;
+        return true;
+    }
+
+    boolean hasRequest() {
+        return requestedZxid != NOT_REQUESTED;
+    }
+
+    boolean isRequestDue() {
+        return state.tree().lastZxid() >= requestedZxid;
+    }
+
+    /** Records that a snapshot of the current state has started. */
+    void started(long nowMillis) {
+        startedMillis = nowMillis;
+        transactionsWanted = drawNext();
+        transactionsBefore = logGrowth.transactions();
+        bytesBefore = logGrowth.bytes();
+        changesBefore = state.tree().changeCount();
+        budget = new ReplayBudget(state.tree().nodeCount(), state.snapshotBytes());
+        requestedZxid = NOT_REQUESTED;
+        hasReplayed = false;
+    }
+
+    /** See {@link Snapshots#restart}. */
+    void restart(long replayed, long replayedBytes) {
+        transactionsBefore = logGrowth.transactions() - replayed;
+        bytesBefore = logGrowth.bytes() - replayedBytes;
+        changesBefore = 0;
+        hasReplayed = replayed > 0;
+        budget = recoveredBudget();
+    }
+
+    /** Returns the size of the log since the start of the newest snapshot. */
+    long loggedBytes() {
+        return logGrowth.bytes() - bytesBefore;
+    }
+
+    private long loggedTransactions() {
+        return logGrowth.transactions() - transactionsBefore;
+    }
+
+    /** Returns whether a traversal that has captured this share of the tree is too slow for the {@link ReplayBudget}. */
+    boolean isBehind(double capturedShare) {
+        return ReplayBudget.isBehind(usedBudgetShare(), capturedShare);
+    }
+
+    /** Returns the estimated time to replay the log since the start of the newest snapshot, as a share of the budget. */
+    private double usedBudgetShare() {
+        DataTree tree = state.tree();
+        long changes = tree.changeCount() - changesBefore;
+        long replayNanos = ReplayBudget.replayNanos(loggedTransactions(), changes, loggedBytes(), tree.nodeCount());
+        return (double) replayNanos / budget.nanos(usesBlocks.getAsBoolean());
+    }
+
+    /**
+     * Returns the replay budget for the snapshot that recovery loaded. That snapshot's size is estimated from the
+     * current tree, on the assumption that every replayed change added data.
+     */
+    private ReplayBudget recoveredBudget() {
+        return new ReplayBudget(
+                (int) Math.max(0, state.tree().nodeCount() - state.tree().changeCount()),
+                Math.max(0, state.snapshotBytes() - loggedBytes()));
+    }
+
+    /**
+     * Picks the number of transactions until the next snapshot, at random between half and all of the configured count,
+     * so that members do not all write a snapshot at once.
+     */
+    private int drawNext() {
+        int half = Math.max(1, policy.transactions() / 2);
+        return half + random.nextInt(half);
+    }
+}

@@ -1,0 +1,123 @@
+package io.zookit.pipeline.snapshot;
+
+import io.zookit.persistence.Purger;
+import io.zookit.persistence.ReplayBudget;
+import io.zookit.persistence.SnapshotPolicy;
+import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.spi.storage.Storage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides whether a snapshot fits on the disk, and makes the purger free space for it. Used only by the state thread. */
+final class SnapshotSpace implements SnapshotSchedule.Disk {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSpace.class);
+
+    /**
+     * If purging is disabled, snapshots are taken early (to meet the {@link ReplayBudget}) only while the disk has room
+     * for this many more snapshots.
+     */
+    private static final int SPARE_SNAPSHOTS = 5;
+
+    /** The interval at which the purger learns how much free space the server needs. */
+    private static final long SPACE_CHECK_MILLIS = 250;
+
+    private final ReplicaState state;
+    private final DiskSpaceMonitor diskSpace;
+    private final Storage storage;
+    private final Purger purger;
+    private final boolean purges;
+    private long nextCheckMillis = Long.MIN_VALUE;
+    private boolean warnedOfRoom;
+
+    /** Whether the requested snapshot is followed by a purge even if automatic purging is disabled. */
+    private boolean reclaiming;
+
+    /** @param purges whether automatic purging is enabled */
+    SnapshotSpace(ReplicaState state, DiskSpaceMonitor diskSpace, Storage storage, Purger purger, boolean purges) {
+        this.state = state;
+        this.diskSpace = diskSpace;
+        this.storage = storage;
+        this.purger = purger;
+        this.purges = purges;
+    }
+
+    boolean hasRoom() {
+        return (reclaiming || purges)
+                ? diskSpace.hasRoomToReclaim(state.snapshotBytes())
+                : diskSpace.hasRoomFor(state.snapshotBytes());
+    }
+
+    /** See {@link Snapshots#requestIfRoom}. */
+    boolean admitRequest(boolean toReclaim) {
+        diskSpace.update();
+        reclaiming |= toReclaim;
+        boolean fits = hasRoom();
+        reclaiming &= fits;
+        return fits;
+    }
+
+    void requestFulfilled() {
+        reclaiming = false;
+    }
+
+    /**
+     * Reserves disk space for the znodes not yet captured, and passes the need to the purger. The minimum free space that the server
+     * maintains covers the few znodes that are captured but not yet written.
+     */
+    void update(boolean isWriting, long uncapturedBytes, long nowMillis) {
+        diskSpace.reserve(isWriting ? uncapturedBytes : 0);
+        if (nowMillis < nextCheckMillis || !purges) {
+            return;
+        }
+        nextCheckMillis = nowMillis + SPACE_CHECK_MILLIS;
+        purger.needSpace(diskSpace.floorBytes(), isWriting ? uncapturedBytes : state.snapshotBytes());
+        boolean snapshotNeedsRoom =
+                !isWriting && diskSpace.snapshotBytesBeforeFloor() - diskSpace.floorBytes() < state.snapshotBytes();
+        boolean logNeedsRoom = !diskSpace.isShared() && diskSpace.logBytesBeforeFloor() < diskSpace.floorBytes();
+        if (snapshotNeedsRoom || logNeedsRoom) {
+            purger.wake();
+        }
+    }
+
+    @Override
+    public boolean needsSnapshotToPurge(long loggedBytes, boolean countsDeletedData) {
+        if (!purges) {
+            return false;
+        }
+        long dataBytes = state.snapshotBytes();
+        long deleted = countsDeletedData ? Math.max(0, purger.newestSnapshotBytes() - dataBytes) : 0;
+        if (diskSpace.isShared()) {
+            return SnapshotPolicy.isDueToFreeSpace(loggedBytes + deleted, dataBytes, diskSpace.bytesBeforeFloor());
+        }
+        return SnapshotPolicy.isDueToFreeSpace(deleted, dataBytes, diskSpace.snapshotBytesBeforeFloor())
+                || isLogVolumeFilling(loggedBytes);
+    }
+
+    boolean isRunningOut(long loggedBytes) {
+        return diskSpace.isLow() || isLogVolumeFilling(loggedBytes);
+    }
+
+    /** Returns whether the log has its own volume, on which only another snapshot lets a purge keep enough space free. */
+    private boolean isLogVolumeFilling(long loggedBytes) {
+        return !diskSpace.isShared()
+                && purges
+                && SnapshotPolicy.isDueToFreeSpace(loggedBytes, 0, diskSpace.logBytesBeforeFloor());
+    }
+
+    /** Without purging, early snapshots could fill up the disk. */
+    @Override
+    public boolean hasRoomForEarlySnapshot() {
+        boolean hasRoom = purges || diskSpace.snapshotBytesBeforeFloor() / SPARE_SNAPSHOTS >= state.snapshotBytes();
+        if (!hasRoom && !warnedOfRoom) {
+            LOG.warn(
+                    "Taking fewer snapshots because {} has room for fewer than {} more snapshots and purging is"
+                            + " disabled. Recovery after a crash will take longer. Set autopurge.purgeInterval or free"
+                            + " disk space",
+                    storage.location(),
+                    SPARE_SNAPSHOTS);
+            warnedOfRoom = true;
+        }
+        return hasRoom;
+    }
+}
