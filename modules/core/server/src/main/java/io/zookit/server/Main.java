@@ -174,6 +174,7 @@ public final class Main {
         config.text("config.file")
                 .filter(file -> ReloadSocketFile.isSupported())
                 .ifPresent(file -> listenForReloads(Path.of(file), server));
+        new NamedThreads("start", "heap").newThread(StartupHeap::releaseLater).start();
         server.awaitStop();
     }
 
