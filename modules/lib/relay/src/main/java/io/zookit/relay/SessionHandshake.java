@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the first frame of each connection to a member: the client's connect request at first, and a conditional move afterward. */
 final class SessionHandshake {
-    private final int heartbeatMillis;
+
     private final @Nullable ForwardedClient client;
 
     /** The client's request until the session is established, and then the request that resumes it. */
@@ -19,8 +19,8 @@ final class SessionHandshake {
     private long sessionId;
     private int attempts;
 
-    SessionHandshake(ConnectRequest first, int heartbeatMillis, @Nullable ForwardedClient client) {
-        this.heartbeatMillis = heartbeatMillis;
+    SessionHandshake(ConnectRequest first, @Nullable ForwardedClient client) {
+
         this.client = client;
         // Inside a RelayConnect, the bit requests renewal keys.
         this.request = new ConnectRequest(
@@ -41,16 +41,16 @@ final class SessionHandshake {
     }
 
     /** @param causeFlags see {@link ConnectionState#condition} */
-    byte[] nextFrame(ConnectionState state, int causeFlags) {
-        return frame(state.ticket(), sessionId == 0 ? null : state.condition(++attempts, causeFlags));
+    byte[] nextFrame(ConnectionState state, int causeFlags, int heartbeatMillis) {
+        return frame(heartbeatMillis, state.ticket(), sessionId == 0 ? null : state.condition(++attempts, causeFlags));
     }
 
     /** Returns the frame of a move that only restarts the session timeout. */
-    byte[] renewalFrame(ConnectionState state) {
-        return frame(new byte[0], state.renewal(++attempts));
+    byte[] renewalFrame(ConnectionState state, int heartbeatMillis) {
+        return frame(heartbeatMillis, new byte[0], state.renewal(++attempts));
     }
 
-    private byte[] frame(byte[] ticket, RelayConnect.@Nullable Move condition) {
+    private byte[] frame(int heartbeatMillis, byte[] ticket, RelayConnect.@Nullable Move condition) {
         JuteWriter writer = new JuteWriter(128);
         new RelayConnect(request, heartbeatMillis, client, ticket, condition).write(writer);
         return writer.toByteArray();

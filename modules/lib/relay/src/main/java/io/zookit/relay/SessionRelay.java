@@ -63,6 +63,10 @@ public final class SessionRelay<M> {
     private long silenceEndMillis;
     private boolean readPaused;
 
+    // How much the heartbeat intervals of the two connections exceed that of the options.
+    private int memberSlackMillis;
+    private int candidateSlackMillis;
+
     /** Whether a CLOSE is no reason to give up: the member is leaving, or may be fenced by an attempt of this relay. */
     private boolean expectsClose;
 
@@ -141,8 +145,8 @@ public final class SessionRelay<M> {
      * @return whether a renewal has started; the caller then keeps driving the relay until {@link RelayEffects#close}
      */
     public boolean clientClosed(long now) {
-        boolean isUnserved = phase == Phase.DETACHED
-                || (hasMember() && !readPaused && now - lastLifeMillis >= options.silenceMillis());
+        boolean isUnserved =
+                phase == Phase.DETACHED || (hasMember() && !readPaused && now - lastLifeMillis >= silenceMillis());
         if (!isUnserved
                 || sessionId() == 0
                 || isClientSilent(now)
@@ -172,7 +176,7 @@ public final class SessionRelay<M> {
     }
 
     private void begin(ConnectRequest request, long now) {
-        handshake = new SessionHandshake(request, options.heartbeatMillis(), client);
+        handshake = new SessionHandshake(request, client);
         phase = Phase.DETACHED;
         stream.requests().connecting(now);
         stream.passesRenewalKeys((request.protocolVersion() & ChangesRequest.ABILITY) != 0);
@@ -242,7 +246,7 @@ public final class SessionRelay<M> {
     /** Reports a sign of life, such as a part of a long frame. A member that was unresponsive keeps the session. */
     public void memberReceiving(long now) {
         lastLifeMillis = now;
-        silenceEndMillis = now + options.silenceMillis();
+        silenceEndMillis = now + silenceMillis();
         if (!search.isActive() || !hasMember() || move().cause() != MoveCause.UNRESPONSIVE) {
             return;
         } else if (search.is(Step.HANDSHAKING)) {
@@ -351,7 +355,7 @@ public final class SessionRelay<M> {
     public void memberReadPaused(boolean paused, long now) {
         if (readPaused != paused) {
             readPaused = paused;
-            silenceEndMillis = now + options.silenceMillis();
+            silenceEndMillis = now + silenceMillis();
         }
     }
 
@@ -442,12 +446,18 @@ public final class SessionRelay<M> {
 
     /** Reports that the connection requested by {@link RelayEffects#connect} is open. */
     public void candidateConnected(long now) {
+        candidateConnected(options.heartbeatMillis(), now);
+    }
+
+    /** Like {@link #candidateConnected(long)}, with a longer heartbeat interval than that of the options. The member may be silent for as much longer. */
+    public void candidateConnected(int heartbeatMillis, long now) {
         if (!search.is(Step.CONNECTING) || !mayAttempt(now)) {
             return;
         }
+        candidateSlackMillis = heartbeatMillis - options.heartbeatMillis();
         byte[] frame = isRenewing()
-                ? handshake().renewalFrame(stream.state())
-                : handshake().nextFrame(stream.state(), hasMember() ? move().flags() : 0);
+                ? handshake().renewalFrame(stream.state(), heartbeatMillis)
+                : handshake().nextFrame(stream.state(), hasMember() ? move().flags() : 0, heartbeatMillis);
         long timeoutMillis = handshake().isClientResuming() ? moveTimeoutMillis() : move().attemptTimeoutMillis();
         search.handshake(frame, now + timeoutMillis);
     }
@@ -477,7 +487,7 @@ public final class SessionRelay<M> {
             move().refused(search.candidate(), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
             attemptFailed(MoveCause.REFUSED, now);
         } else {
-            search.confirm(now);
+            search.confirm(now + candidateSlackMillis);
             if (phase == Phase.SERVING && !deferred.isClosed()) {
                 handleDeferredFrames(now);
                 sendRequests();
@@ -521,6 +531,7 @@ public final class SessionRelay<M> {
         }
         deferred.clear();
         member = search.candidate();
+        memberSlackMillis = candidateSlackMillis;
         phase = next;
         readPaused = false;
         expectsClose = false;
@@ -604,10 +615,23 @@ public final class SessionRelay<M> {
         effects.memberUnresponsive(unconfirmedMillis > lastLifeMillis);
         if (!search.isActive()) {
             if (!search.hasMove()) {
-                startMove(MoveCause.UNRESPONSIVE, lastLifeMillis);
+                startMove(
+                        MoveCause.UNRESPONSIVE,
+                        Math.min(lastLifeMillis + memberSlackMillis, now - options.silenceMillis()));
             }
             attempt(now);
         }
+    }
+
+    /** Reports that the member is silent on other connections, so that a long heartbeat interval does not excuse its silence on this one. */
+    public void suspectMember() {
+        if (memberSlackMillis > 0) {
+            silenceEndMillis = Math.min(silenceEndMillis, lastLifeMillis + options.silenceMillis());
+        }
+    }
+
+    private int silenceMillis() {
+        return options.silenceMillis() + memberSlackMillis;
     }
 
     private long silenceDeadline() {

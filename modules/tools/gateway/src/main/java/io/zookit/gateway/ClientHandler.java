@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One client connection. Selects an {@link Upstream} from the first bytes, and controls the flow in both directions. */
 final class ClientHandler implements ByteReceiver {
+    /** The longest time between ticks, which release the charge for written output. */
+    private static final int SAMPLE_MILLIS = 1_000;
+
     private static final int LINGER_MILLIS = 1_000;
     private static final int FIRST_FRAME_MILLIS = 10_000;
     private static final int FIRST_FRAME_BYTES_MAX = 4_096;
@@ -32,6 +35,7 @@ final class ClientHandler implements ByteReceiver {
     private final Gateway gateway;
     private final Connection connection;
     private final long openedMillis;
+    private final DeadlineQueue<ClientHandler>.Entry deadline;
     private final OutputProgress output = new OutputProgress();
     private @Nullable Upstream upstream;
     private long closedMillis = -1;
@@ -52,6 +56,7 @@ final class ClientHandler implements ByteReceiver {
         this.gateway = gateway;
         this.connection = connection;
         this.openedMillis = gateway.nowMillis();
+        this.deadline = gateway.deadlines().new Entry(this);
     }
 
     /** Charges the connection itself, with the link to its member. Returns false if there is no memory for it. */
@@ -230,14 +235,17 @@ final class ClientHandler implements ByteReceiver {
 
     /** Ensures that {@link #tick} runs in time. Call after any event of this client or its links. */
     void scheduleTick() {
-        gateway.tickBy(deadlineMillis());
+        long millis = deadlineMillis();
+        deadline.dueBy(millis);
+        gateway.tickBy(millis);
     }
 
     /** Returns when {@link #tick} has work. Flow control is polled while the buffers exceed the smallest window. */
-    long deadlineMillis() {
-        return upstream == null || isGone() || paused || bufferedBytes > LOW_MEMORY_WINDOW_BYTES
-                ? Ticker.POLL
-                : upstream.deadlineMillis();
+    private long deadlineMillis() {
+        if (isGone() || closing || paused || bufferedBytes > LOW_MEMORY_WINDOW_BYTES) {
+            return Ticker.POLL;
+        }
+        return upstream == null ? openedMillis + FIRST_FRAME_MILLIS : upstream.deadlineMillis();
     }
 
     void charge() {
@@ -280,6 +288,10 @@ final class ClientHandler implements ByteReceiver {
     }
 
     void tick(long now) {
+        if (finish(now)) {
+            return;
+        }
+        deadline.dueBy(now + SAMPLE_MILLIS);
         inputMillis = hasInput ? now : inputMillis;
         hasInput = false;
         if (upstream != null) {
@@ -302,6 +314,13 @@ final class ClientHandler implements ByteReceiver {
         return output.isStalled()
                 && output.stuckMillis(now) > timeoutMillis
                 && (now - inputMillis > timeoutMillis || gateway.memory().isLow());
+    }
+
+    void suspect(MemberTable.Member member) {
+        if (upstream != null) {
+            upstream.suspect(member);
+            scheduleTick();
+        }
     }
 
     boolean rebalance() {
@@ -350,17 +369,16 @@ final class ClientHandler implements ByteReceiver {
         if (upstream != null) {
             upstream.clientClosed();
         }
-        if (finish(closedMillis)) {
-            gateway.closed(this);
+        if (!finish(closedMillis)) {
+            scheduleTick();
         }
-        scheduleTick();
     }
 
     /**
      * Releases everything if the client has disconnected, and returns whether it did. Requests that are held back are
      * sent first, because some clients do not wait for the response to closeSession.
      */
-    boolean finish(long now) {
+    private boolean finish(long now) {
         if (closedMillis < 0
                 || (upstream != null && upstream.isRenewing())
                 || (upstream != null && upstream.hasHeldRequests() && now - closedMillis < LINGER_MILLIS)) {
@@ -371,6 +389,8 @@ final class ClientHandler implements ByteReceiver {
         gateway.memory().connectionEnded(connectionBytes);
         connectionBytes = 0;
         charge();
+        deadline.close();
+        gateway.closed(this);
         return true;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +28,9 @@ final class Gateway implements ConnectionHandler {
 
     /** The longest time between ticks with clients, which limits the age of the gauges. */
     private static final int GAUGES_MILLIS = 1_000;
+
+    /** Limits the time that the gauges take, because they visit every client. */
+    private static final int COUNTED_PER_MILLISECOND = 4;
     /** The time between ticks without clients. They show the liveness probe that the event loop runs. */
     private static final int IDLE_MILLIS = 10_000;
 
@@ -39,16 +43,29 @@ final class Gateway implements ConnectionHandler {
     private final Map<String, Long> nextWarningMillis = new HashMap<>();
     private final GatewayMemory memory;
     private final Ticker ticker;
+    private final Executor tlsExecutor;
+    private final DeadlineQueue<ClientHandler> deadlines = new DeadlineQueue<>();
+    private long nextCensusMillis;
     private int nextNumber = new SplittableRandom().nextInt();
 
     /** The body of the auth packet with the shared token, or {@code null} for none. */
     private volatile byte @Nullable [] token;
 
-    /** @param clock the milliseconds since the start of the gateway */
-    Gateway(GatewayOptions options, Transport transport, Ticker.Timer timer, LongSupplier clock, long heapBytes) {
+    /**
+     * @param tlsExecutor creates the TLS engines, which may block
+     * @param clock the milliseconds since the start of the gateway
+     */
+    Gateway(
+            GatewayOptions options,
+            Transport transport,
+            Executor tlsExecutor,
+            Ticker.Timer timer,
+            LongSupplier clock,
+            long heapBytes) {
         this.options = options;
         this.transport = transport;
         this.clock = clock;
+        this.tlsExecutor = tlsExecutor;
         this.memory = new GatewayMemory(clients, heapBytes);
         this.ticker = new Ticker(transport, timer, clock, this::tick);
     }
@@ -59,6 +76,14 @@ final class Gateway implements ConnectionHandler {
 
     Transport transport() {
         return transport;
+    }
+
+    Executor tlsExecutor() {
+        return tlsExecutor;
+    }
+
+    DeadlineQueue<ClientHandler> deadlines() {
+        return deadlines;
     }
 
     MemberTable members() {
@@ -100,6 +125,7 @@ final class Gateway implements ConnectionHandler {
     public ByteReceiver opened(Connection connection) {
         ClientHandler client = new ClientHandler(this, connection);
         clients.add(client);
+        client.scheduleTick();
         tickBy(Ticker.POLL);
         if (clients.size() > options.connectionsMax()) {
             client.close("connection_limit", "--max-connections is reached");
@@ -116,6 +142,12 @@ final class Gateway implements ConnectionHandler {
 
     void closed(ClientHandler client) {
         clients.remove(client);
+        tickBy(Ticker.POLL);
+    }
+
+    /** Makes all sessions leave a member that is silent on all connections. */
+    void suspect(MemberTable.Member member) {
+        transport.execute(() -> clients.forEach(client -> client.suspect(member)));
     }
 
     /** Ensures that the timers run for a deadline. */
@@ -137,18 +169,15 @@ final class Gateway implements ConnectionHandler {
 
     /** Handles the deadlines up to a time, and returns the next one; see {@link Ticker}. */
     private long tick(long dueMillis) {
-        clients.removeIf(client -> client.finish(dueMillis));
-        clients.forEach(client -> tick(client, dueMillis));
-        publishMetrics(dueMillis);
+        deadlines.takeDue(dueMillis).forEach(client -> tick(client, dueMillis));
+        if (clients.isEmpty() || nowMillis() >= nextCensusMillis) {
+            publishMetrics(dueMillis);
+        }
         return deadlineMillis();
     }
 
     private long deadlineMillis() {
-        long earliest = nowMillis() + (clients.isEmpty() ? IDLE_MILLIS : GAUGES_MILLIS);
-        for (ClientHandler client : clients) {
-            earliest = Math.min(earliest, client.deadlineMillis());
-        }
-        return earliest;
+        return Math.min(deadlines.nextMillis(), nowMillis() + (clients.isEmpty() ? IDLE_MILLIS : GAUGES_MILLIS));
     }
 
     /** Returns the number of usable members that serve, according to the last query. */
@@ -157,6 +186,7 @@ final class Gateway implements ConnectionHandler {
     }
 
     private void publishMetrics(long now) {
+        nextCensusMillis = now + Math.min(GAUGES_MILLIS, clients.size() / COUNTED_PER_MILLISECOND);
         GatewayMetrics.Census census = new GatewayMetrics.Census();
         clients.forEach(client -> client.count(census, now));
         metrics.publish(clients.size(), memory, availableMembers(), members.all(), census);

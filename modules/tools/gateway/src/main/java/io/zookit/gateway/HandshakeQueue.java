@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
  * Limits the concurrent TLS handshakes with one member. If all sessions of a failed member started theirs at once, none would finish in time. The
- * session that expires first is next, unless its client will give up before the move can finish. That client's reconnect needs a handshake
+ * most urgent session is next, unless its client will give up before the move can finish. That client's reconnect needs a handshake
  * anyway, and serving it twice would make each later session late too.
  *
  * <p>The limit grows while handshakes are quick and do not delay one another, so that a slow network does not leave the processors idle. A
@@ -29,23 +30,23 @@ final class HandshakeQueue {
 
     private static final int GRACE_MILLIS_MAX = 5_000;
 
-    private final NavigableSet<Entry> waiting = new TreeSet<>(
-            Comparator.<Entry>comparingLong(entry -> entry.expiryMillis).thenComparingLong(entry -> entry.number));
+    private final NavigableMap<Urgency, Entry> waiting = new TreeMap<>(Comparator.comparingLong(Urgency::giveUpMillis)
+            .thenComparingLong(Urgency::expiryMillis)
+            .thenComparingLong(Urgency::number));
     private final List<Entry> running = new ArrayList<>();
     private int limit = CONCURRENT_MIN;
     private long nextNumber;
     private long completedMillis;
     private long durationMillis;
-    private long receivedMillis;
 
     /** The duration of a handshake that does not compete with others. */
     private long baseMillis = Long.MAX_VALUE;
 
+    private record Urgency(long giveUpMillis, long expiryMillis, long number) {}
+
     /** One handshake, which waits or runs until {@link #end}. */
     final class Entry {
-        private final long number = nextNumber++;
-        private final long expiryMillis;
-        private final long giveUpMillis;
+        private final Urgency urgency;
         private final Runnable start;
         private final Executor loop;
         private long startMillis;
@@ -53,8 +54,7 @@ final class HandshakeQueue {
         private boolean startedAlone;
 
         private Entry(long expiryMillis, long giveUpMillis, Runnable start, Executor loop) {
-            this.expiryMillis = expiryMillis;
-            this.giveUpMillis = giveUpMillis;
+            this.urgency = new Urgency(giveUpMillis, expiryMillis, nextNumber++);
             this.start = start;
             this.loop = loop;
         }
@@ -81,7 +81,7 @@ final class HandshakeQueue {
 
         /** Ends or cancels the handshake. Call once. */
         void end() {
-            if (!waiting.remove(this)) {
+            if (waiting.remove(urgency) == null) {
                 running.remove(this);
                 loop.execute(HandshakeQueue.this::startNext);
             }
@@ -91,30 +91,35 @@ final class HandshakeQueue {
     /**
      * Adds a handshake.
      *
-     * @param giveUpMillis when the client stops waiting
+     * @param giveUpMillis when the client stops waiting for a move, or {@link Long#MAX_VALUE} if this is no move
      * @param start opens the connection. It runs in a later task of the loop, so attempts that time out together do not start one another
      */
     Entry add(long expiryMillis, long giveUpMillis, Runnable start, Executor loop) {
         Entry entry = new Entry(expiryMillis, giveUpMillis, start, loop);
-        waiting.add(entry);
+        waiting.put(entry.urgency, entry);
         loop.execute(this::startNext);
         return entry;
     }
 
     private void startNext() {
         while (running.size() < limit && !waiting.isEmpty()) {
-            // The rest of a move takes about as long as its handshake.
-            long servedMillis = completedMillis + 2 * durationMillis;
-            Entry next = waiting.stream()
-                    .filter(entry -> entry.giveUpMillis > servedMillis)
-                    .findFirst()
-                    .orElseGet(waiting::first);
-            waiting.remove(next);
+            Entry next = Objects.requireNonNull(waiting.remove(mostUrgent()));
             next.slot = lowestFreeSlot();
             next.startedAlone = running.isEmpty();
             running.add(next);
             next.start.run();
         }
+    }
+
+    private Urgency mostUrgent() {
+        // The rest of a move takes about as long as its handshake.
+        Urgency timely =
+                waiting.higherKey(new Urgency(completedMillis + 2 * durationMillis, Long.MAX_VALUE, Long.MAX_VALUE));
+        if (timely == null) {
+            return waiting.firstKey();
+        }
+        Urgency connect = waiting.higherKey(new Urgency(Long.MAX_VALUE, Long.MIN_VALUE, 0));
+        return (connect != null && connect.expiryMillis < timely.expiryMillis) ? connect : timely;
     }
 
     private int lowestFreeSlot() {
@@ -128,16 +133,11 @@ final class HandshakeQueue {
         return running.size() + waiting.size() >= CONCURRENT_MIN;
     }
 
-    /** Records that the member has sent something on any connection. */
-    void memberActive(long now) {
-        receivedMillis = now;
-    }
-
     /**
      * Returns the time from which the timeout of an attempt counts. While the member is active, the attempt gets more time in proportion to the
      * last handshake, because repeating it on a busy machine would only add work.
      */
-    long withGrace(long sinceMillis) {
+    long withGrace(long sinceMillis, long receivedMillis) {
         long graceMillis = Math.min(GRACE_MILLIS_MAX, CONCURRENT_MIN * durationMillis);
         return Math.max(sinceMillis, Math.min(receivedMillis, sinceMillis + graceMillis));
     }

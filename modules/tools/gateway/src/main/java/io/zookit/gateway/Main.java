@@ -16,6 +16,10 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -25,6 +29,7 @@ import picocli.CommandLine.ParseResult;
 public final class Main {
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_INVALID = 2;
+    private static final int QUEUED_ENGINES_MAX = 4_096;
 
     private Main() {}
 
@@ -58,10 +63,21 @@ public final class Main {
 
         ThreadTimer timer = new ThreadTimer(new NamedThreads("gateway", "timer"));
         running.push(timer::close);
+        // An attempt whose task is discarded times out.
+        ExecutorService tlsExecutor = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(QUEUED_ENGINES_MAX),
+                new NamedThreads("gateway", "tls-engine"),
+                new ThreadPoolExecutor.DiscardOldestPolicy());
+        running.push(tlsExecutor::shutdownNow);
         long startNanos = System.nanoTime();
         Gateway gateway = new Gateway(
                 options,
                 transport,
+                tlsExecutor,
                 timer,
                 () -> (System.nanoTime() - startNanos) / 1_000_000,
                 Runtime.getRuntime().maxMemory());

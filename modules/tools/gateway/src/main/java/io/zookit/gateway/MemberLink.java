@@ -3,7 +3,6 @@ package io.zookit.gateway;
 import io.zookit.client.SecureSockets;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
-import io.zookit.wire.Endpoint;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +25,9 @@ final class MemberLink implements ByteReceiver {
     private HandshakeQueue.@Nullable Entry handshake;
 
     private boolean started;
+
+    /** The result of {@link MemberHeartbeats#add}, or 0. */
+    private int heartbeatFactor;
 
     /** When the attempt was queued, and then when it started. */
     private long sinceMillis;
@@ -59,24 +61,39 @@ final class MemberLink implements ByteReceiver {
         HandshakeQueue queue = member.handshakes();
         long millis = started ? sinceMillis : Math.max(sinceMillis, queue.completedMillis());
         // A member without a leader still sends heartbeats.
-        return handshake == null || member.isSuspected(gateway.nowMillis()) ? millis : queue.withGrace(millis);
+        return handshake == null || member.isSuspected(gateway.nowMillis())
+                ? millis
+                : queue.withGrace(millis, member.heartbeats().receivedMillis());
     }
 
     private void start() {
         started = true;
         sinceMillis = gateway.nowMillis();
-
         SecureSockets tls = gateway.options().memberTls();
-        Endpoint endpoint = member.report().endpoint();
-        SSLEngine engine = null;
-        if (tls != null && handshake != null) {
+        MemberMonitor.Report target = member.report();
+        if (tls == null || handshake == null) {
+            open(target, null);
+        } else {
             handshake.started(sinceMillis);
-            engine = tls.engine(endpoint.host(), sessionCacheKey(handshake.slot()));
+            int cacheKey = sessionCacheKey(handshake.slot());
+            // Creating an engine reads the key files.
+            gateway.tlsExecutor()
+                    .execute(() -> open(target, tls.engine(target.endpoint().host(), cacheKey)));
         }
-        gateway.transport().connect(member.report().address(), engine, this::opened, failure -> {
-            LOG.debug("Cannot connect to {}: {}", endpoint, failure.toString());
+    }
+
+    /** Thread-safe. */
+    private void open(MemberMonitor.Report target, @Nullable SSLEngine engine) {
+        gateway.transport().connect(target.address(), engine, this::opened, failure -> {
+            LOG.debug("Cannot connect to {}: {}", target.endpoint(), failure.toString());
             closed();
         });
+    }
+
+    /** Chooses the heartbeat interval of this connection. Call once. */
+    int chooseHeartbeatMillis(int shortestMillis, int sessionTimeoutMillis) {
+        heartbeatFactor = member.heartbeats().add(shortestMillis, sessionTimeoutMillis);
+        return heartbeatFactor * shortestMillis;
     }
 
     /**
@@ -175,6 +192,9 @@ final class MemberLink implements ByteReceiver {
         if (upstream != null) {
             upstream = null;
             member.addConnections(-1);
+            if (heartbeatFactor > 0) {
+                member.heartbeats().remove(heartbeatFactor);
+            }
         }
         if (connection != null && flush) {
             connection.close();

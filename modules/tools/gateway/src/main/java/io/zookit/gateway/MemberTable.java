@@ -26,6 +26,7 @@ final class MemberTable {
     /** One member. */
     static final class Member {
         private final HandshakeQueue handshakes = new HandshakeQueue();
+        private final MemberHeartbeats heartbeats = new MemberHeartbeats();
         private MemberMonitor.Report report;
         private int goodReports;
         private long avoidUntilMillis = Long.MIN_VALUE;
@@ -42,6 +43,10 @@ final class MemberTable {
 
         HandshakeQueue handshakes() {
             return handshakes;
+        }
+
+        MemberHeartbeats heartbeats() {
+            return heartbeats;
         }
 
         int connections() {

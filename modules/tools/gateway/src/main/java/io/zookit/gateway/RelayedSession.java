@@ -5,6 +5,7 @@ import io.zookit.model.OpCode;
 import io.zookit.relay.CloseCause;
 import io.zookit.relay.MoveCause;
 import io.zookit.relay.RelayEffects;
+import io.zookit.relay.RelayOptions;
 import io.zookit.relay.SessionRelay;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.RelayConnect;
@@ -34,6 +35,8 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     private final ClientHandler client;
     private final SessionRelay<Member> relay;
     private final int number;
+    private final RelayOptions options;
+    private final int requestedTimeoutMillis;
     private final int requestBytesMax;
     private final FrameBudget.Share share;
     private final boolean sharesToken;
@@ -79,7 +82,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         this.sharesToken = sharesToken;
         this.number = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
-        this.relay = new SessionRelay<>(gateway.options().relay().forSessionTimeout(timeoutMillis), this, forwarded);
+        this.requestedTimeoutMillis = timeoutMillis;
+        this.options = gateway.options().relay().forSessionTimeout(timeoutMillis);
+        this.relay = new SessionRelay<>(options, this, forwarded);
     }
 
     private static long readTimeoutMillis(int sessionTimeoutMillis) {
@@ -176,7 +181,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void fromMember(MemberLink from, ByteBuffer bytes) {
         long now = gateway.nowMillis();
-        from.member().handshakes().memberActive(now);
+        from.member().heartbeats().received(now);
         long unansweredBytes = relay.requestBytes();
         while (from.isOpen() && bytes.hasRemaining()) {
             if (from == link && (streamedBytes > 0 || beginStreaming(bytes, now))) {
@@ -246,7 +251,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void memberConnected(MemberLink connected) {
-        relay.candidateConnected(gateway.nowMillis());
+        relay.candidateDelayed(connected.timeoutStartMillis());
+        relay.candidateConnected(
+                connected.chooseHeartbeatMillis(options.heartbeatMillis(), relay.timeoutMillis()), gateway.nowMillis());
     }
 
     @Override
@@ -254,6 +261,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (closed == link) {
             relay.memberClosed(gateway.nowMillis());
         } else {
+            relay.candidateDelayed(closed.timeoutStartMillis());
             relay.candidateClosed(gateway.nowMillis());
         }
     }
@@ -273,7 +281,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public long deadlineMillis() {
-        return hasUnreadRequest() || !relay.isServing() ? Ticker.POLL : relay.deadlineMillis();
+        // The grace of a running handshake changes with the other connections.
+        return (hasUnreadRequest() || (candidate != null && !candidate.isQueued()))
+                ? Ticker.POLL
+                : relay.deadlineMillis();
     }
 
     @Override
@@ -308,6 +319,13 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
                 && relay.isMovable()
                 && !client.isSlow()
                 && gateway.members().shouldLeave(number, link().member(), this::canTakeSession, now);
+    }
+
+    @Override
+    public void suspect(Member member) {
+        if (link != null && link.member() == member) {
+            relay.suspectMember();
+        }
     }
 
     /** A member that does not check the watches first may fence the working connection, and then fail to restore them. */
@@ -398,6 +416,13 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (cutOff) {
             link().member().suspect(gateway.nowMillis());
         }
+        // The other connections may have received one later heartbeat.
+        RelayOptions usual = gateway.options().relay();
+        if (link().member()
+                .heartbeats()
+                .reportSilence(gateway.nowMillis() - usual.silenceMillis() + usual.heartbeatMillis())) {
+            gateway.suspect(link().member());
+        }
     }
 
     @Override
@@ -462,6 +487,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     public void promote() {
         rebalanceTarget = null;
         links(candidate, null);
+        link().member().heartbeats().granted(requestedTimeoutMillis, relay.timeoutMillis());
     }
 
     @Override

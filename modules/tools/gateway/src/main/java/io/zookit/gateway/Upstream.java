@@ -43,6 +43,9 @@ interface Upstream {
         return false;
     }
 
+    /** Signals that a member is silent on all its connections. */
+    default void suspect(MemberTable.Member member) {}
+
     /** Signals that the client has disconnected. */
     default void clientClosed() {}
 

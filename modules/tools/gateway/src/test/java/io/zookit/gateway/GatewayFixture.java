@@ -8,7 +8,9 @@ import io.zookit.spi.transport.PeerFacts;
 import io.zookit.spi.transport.Transport;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
 import java.net.InetAddress;
@@ -51,6 +53,7 @@ final class GatewayFixture implements Transport {
         gateway = new Gateway(
                 GatewayOptions.of(new CommandLine(GatewayOptions.specification()).parseArgs(arguments)),
                 this,
+                Runnable::run,
                 manual,
                 () -> now,
                 heapBytes);
@@ -109,6 +112,11 @@ final class GatewayFixture implements Transport {
     /** Makes a member accept the session of a link. */
     void respond(Peer member) {
         member.frozen = false;
+        JuteReader request = JuteReader.of(member.firstSent);
+        request.readInt();
+        if (RelayConnect.isPrefix(ConnectRequest.read(request))) {
+            member.heartbeatMillis = RelayConnect.read(request).heartbeatMillis();
+        }
         member.write(frame(writer -> {
             writer.writeInt(0);
             writer.writeInt(TIMEOUT_MILLIS);
@@ -124,7 +132,9 @@ final class GatewayFixture implements Transport {
         for (long end = now + millis; now < end; ) {
             now += Ticker.INTERVAL_MILLIS;
             if (now % 250 == 0) {
-                List.copyOf(links).stream().filter(link -> !link.frozen).forEach(link -> link.write(heartbeat()));
+                List.copyOf(links).stream()
+                        .filter(link -> !link.frozen && now % link.heartbeatMillis == 0)
+                        .forEach(link -> link.write(heartbeat()));
             }
             if (now >= timerMillis) {
                 timerMillis = Long.MAX_VALUE;
@@ -220,6 +230,10 @@ final class GatewayFixture implements Transport {
         boolean frozen;
 
         boolean reads = true;
+
+        /** The interval that the gateway has requested from a member. */
+        int heartbeatMillis = 250;
+
         long pendingBytes;
         boolean closed;
 
@@ -228,6 +242,7 @@ final class GatewayFixture implements Transport {
         private final Queue<byte[]> unread = new ArrayDeque<>();
         private ByteBuffer input = ByteBuffer.allocate(0);
         private boolean paused;
+        private byte[] firstSent;
 
         private Peer(int port) {
             this.port = port;
@@ -274,6 +289,7 @@ final class GatewayFixture implements Transport {
         @Override
         public void send(ByteBuffer bytes) {
             lastSent = StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+            firstSent = firstSent == null ? lastSent.getBytes(StandardCharsets.ISO_8859_1) : firstSent;
             if (bytes.remaining() >= 2 * Integer.BYTES) {
                 xids.add(bytes.getInt(bytes.position() + Integer.BYTES));
             }

@@ -205,9 +205,9 @@ final class NettyTransport implements Transport {
                 .group(on.first())
                 .channel(on.channelType())
                 .disableResolver()
-                .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(new OutboundInitializer(round, settings, tls, outboundHandshakes, opened))
+                .handler(new OutboundInitializer(round, settings, tls, outboundHandshakes, opened, failed))
                 .connect(address)
                 .addListener(attempt -> {
                     if (!attempt.isSuccess()) {

@@ -2,6 +2,7 @@ package io.zookit.transport.netty;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +25,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -468,6 +470,34 @@ class SecureConnectionTest {
         } finally {
             trust.released.release();
         }
+    }
+
+    @Test
+    void theKeysOfAClientHelloAreNotGeneratedOnTheEventLoop() throws Exception {
+        Transport transport = transport("threads", "1");
+        Dialogue echo = Dialogue.echo();
+        InetSocketAddress address = transport.startSecure(ANY, -1, echo);
+        CompletableFuture<Thread> loop = CompletableFuture.supplyAsync(Thread::currentThread, transport);
+        CompletableFuture<Thread> generator = new CompletableFuture<>();
+        Thread test = Thread.currentThread();
+        SSLContext observed = SSLContext.getInstance("TLS");
+        observed.init(null, new TrustManager[] {authority.toTrustManager()}, new SecureRandom() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public void nextBytes(byte[] bytes) {
+                if (!Thread.currentThread().equals(test)) {
+                    generator.complete(Thread.currentThread());
+                }
+                super.nextBytes(bytes);
+            }
+        });
+        SSLEngine engine = observed.createSSLEngine();
+        engine.setUseClientMode(true);
+
+        transport.connect(address, engine, echo::opened, generator::completeExceptionally);
+
+        assertNotEquals(loop.get(), generator.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     private static final class BlockingTrust implements X509TrustManager {

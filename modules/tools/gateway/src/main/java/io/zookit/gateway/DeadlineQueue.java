@@ -1,0 +1,60 @@
+package io.zookit.gateway;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * Orders objects by their deadlines. A deadline can only move forward in the queue, so postponing one, as each response does, costs nothing. Its owner
+ * is then returned too early, and schedules itself again. Not thread-safe.
+ */
+final class DeadlineQueue<T> {
+    private final NavigableSet<Entry> entries = new TreeSet<>(
+            Comparator.<Entry>comparingLong(entry -> entry.millis).thenComparingLong(entry -> entry.number));
+    private long nextNumber;
+
+    /** The deadline of one object. */
+    final class Entry {
+        private final long number = nextNumber++;
+        private final T owner;
+        private long millis = Long.MAX_VALUE;
+
+        Entry(T owner) {
+            this.owner = owner;
+        }
+
+        /** Sets the deadline, unless an earlier one is set. */
+        void dueBy(long deadlineMillis) {
+            if (deadlineMillis < millis) {
+                entries.remove(this);
+                millis = deadlineMillis;
+                entries.add(this);
+            }
+        }
+
+        /** Removes the entry for good. */
+        void close() {
+            entries.remove(this);
+            millis = Long.MIN_VALUE;
+        }
+    }
+
+    /** Clears the deadlines up to a time, and returns their owners. */
+    List<T> takeDue(long dueMillis) {
+        List<T> due = new ArrayList<>();
+        while (nextMillis() <= dueMillis) {
+            Entry first = Objects.requireNonNull(entries.pollFirst());
+            first.millis = Long.MAX_VALUE;
+            due.add(first.owner);
+        }
+        return due;
+    }
+
+    /** Returns the earliest deadline, or {@link Long#MAX_VALUE}. */
+    long nextMillis() {
+        return entries.isEmpty() ? Long.MAX_VALUE : entries.first().millis;
+    }
+}
