@@ -235,7 +235,10 @@ public final class ResponseSequencer {
         if (!connection.isClosed()) {
             JuteWriter body =
                     replies.begin(connection, request.xid(), state.tree().lastZxid());
-            replies.end(connection, writeResponse(connection, request, txn, outcome, body));
+            Outcome reported = outcome.failedWith(ErrorCode.QUOTA_EXCEEDED)
+                    ? CapacityError.atEphemeralLimit(outcome, request, reads.context(connection))
+                    : outcome;
+            replies.end(connection, writeResponse(connection, request, txn, reported, body));
         }
         if (txn instanceof Txn.CloseSession) {
             replies.close(connection);
