@@ -8,7 +8,9 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,8 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** zkCli.sh at a terminal, which the program {@code script} plays. */
 @Tag("premerge")
@@ -39,7 +43,7 @@ class TerminalIT {
         assumeTrue(Files.isExecutable(SCRIPT), "there is no " + SCRIPT + " to play a terminal");
         try (Server server = Server.start(Distribution.built(), directory);
                 Client client = Client.connect(server);
-                Running terminal = terminal(server)) {
+                Running terminal = terminal(server, "C")) {
             client.zk().create("/terminal", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             for (int i = 0; i < MANY; i++) {
                 client.zk().create("/terminal/n" + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -66,11 +70,39 @@ class TerminalIT {
         }
     }
 
-    private Running terminal(Server server) {
+    /** The terminal sends GBK. With another locale, the old value must remain. */
+    @ParameterizedTest
+    @CsvSource({"zh_CN.GBK, 杭州", "C, old"})
+    void typedTextIsStoredIntactOrRefused(String locale, String stored) throws Exception {
+        assumeTrue(
+                Files.isExecutable(SCRIPT) && Files.exists(Path.of("/usr/share/i18n/charmaps/GBK.gz")),
+                "needs script and locales");
+        ToolRun.of(directory, Map.of(), List.of("localedef", "-f", "GBK", "-i", "C", "./zh_CN.GBK"))
+                .expect(0);
+        try (Server server = Server.start(Distribution.built(), directory);
+                Client client = Client.connect(server);
+                Running terminal = terminal(server, locale)) {
+            client.zk().create("/city", Client.bytes("old"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            typeUntil(terminal, "pwd\n", "/");
+            terminal.type("set /city 杭州\n".getBytes(Charset.forName("GBK")));
+            typeUntil(terminal, "stat /city\n", "numChildren = 0");
+            assertEquals(stored, Client.text(client.zk().getData("/city", false, null)));
+        }
+    }
+
+    private Running terminal(Server server, String locale) {
         String zkCli = Distribution.built().directory().resolve("bin/zkCli.sh").toString();
         return Running.start(
                 directory,
-                Map.of("TERM", "xterm", "HOME", directory.toString()),
+                Map.of(
+                        "TERM",
+                        "xterm",
+                        "LOCPATH",
+                        directory.toString(),
+                        "LC_ALL",
+                        locale,
+                        "HOME",
+                        directory.toString()),
                 List.of(
                         SCRIPT.toString(),
                         "-qec",

@@ -1,6 +1,7 @@
 package io.zookit.shell;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
@@ -44,9 +45,15 @@ final class InteractiveLoop {
     }
 
     /** Reads and executes lines until the input ends, and returns the exit code of the last one. */
-    static int run(Shell shell) throws IOException {
-        try (Terminal terminal =
-                TerminalBuilder.builder().system(true).dumb(true).build()) {
+    static int run(Shell shell, Charset charset) throws IOException {
+        try (Terminal terminal = TerminalBuilder.builder()
+                .system(true)
+                .dumb(true)
+                .encoding(charset)
+                .stdinEncoding(charset)
+                .stdoutEncoding(charset)
+                .stderrEncoding(charset)
+                .build()) {
             // A pseudo-terminal may have no size, as in some containers. JLine would then hide the prompt and the line.
             if (terminal.getColumns() == 0 && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
                 Sized fallback = Size.of(DEFAULT_COLUMNS, DEFAULT_ROWS);

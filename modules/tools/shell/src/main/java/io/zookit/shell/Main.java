@@ -60,13 +60,6 @@ public final class Main {
             CLIENT_JVMFLAGS passes options to Java. Exit codes: 0 success, 1 failure, 127 unknown command.
             """;
 
-    /** The charset with which Java has decoded the arguments. */
-    private static final String ARGUMENTS_PROPERTY = "sun.jnu.encoding";
-
-    private static final String UTF_8 = StandardCharsets.UTF_8.name();
-    /** The replacement character that Java substitutes for bytes it cannot decode. */
-    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
-
     private Main() {}
 
     /** Runs the shell and exits with the exit code of the last command. */
@@ -130,12 +123,7 @@ public final class Main {
             PrintStream out,
             PrintStream err)
             throws IOException {
-        if (!UTF_8.equals(properties.getOrDefault(ARGUMENTS_PROPERTY, UTF_8))
-                && arguments.stream().anyMatch(word -> word.indexOf(REPLACEMENT_CHARACTER) >= 0)) {
-            err.println("The command contains characters that the current locale cannot represent. Set LC_ALL to an"
-                    + " installed UTF-8 locale, such as C.UTF-8; locale -a lists the installed locales.");
-            return EXIT_FAILED;
-        }
+
         Deque<String> words = new ArrayDeque<>(arguments);
         ClientOptions options;
         try {
@@ -168,11 +156,12 @@ public final class Main {
                 return exitCode;
             }
             out.println("Welcome to ZooKeeper!");
+            Charset charset = InputEncoding.of(properties, settings.terminal());
             if (!settings.terminal()) {
-                return lines(shell, in, () -> {});
+                return lines(shell, in, charset, () -> {});
             }
             shell.currentPath(ZnodePath.ROOT);
-            return hasLineEditing() ? InteractiveLoop.run(shell) : runPlainLoop(shell, in, out);
+            return hasLineEditing() ? InteractiveLoop.run(shell, charset) : runPlainLoop(shell, in, charset, out);
         } catch (IllegalArgumentException wrongServers) {
             err.println(wrongServers.getMessage());
             return EXIT_FAILED;
@@ -204,17 +193,17 @@ public final class Main {
     }
 
     /** Runs the interactive loop without JLine, leaving line editing to the terminal. */
-    private static int runPlainLoop(Shell shell, InputStream in, PrintStream out) throws IOException {
+    private static int runPlainLoop(Shell shell, InputStream in, Charset charset, PrintStream out) throws IOException {
         shell.onConfirmation(question -> {
             print(out, question + Shell.CONFIRM_PROMPT);
             try {
-                String answer = readLine(in);
+                String answer = readLine(in, charset);
                 return answer != null && answer.strip().equalsIgnoreCase("y");
             } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);
             }
         });
-        return lines(shell, in, () -> print(out, shell.prompt().toString()));
+        return lines(shell, in, charset, () -> print(out, shell.prompt().toString()));
     }
 
     private static void print(PrintStream out, String text) {
@@ -223,11 +212,11 @@ public final class Main {
     }
 
     /** @param before runs before each line is read */
-    private static int lines(Shell shell, InputStream in, Runnable before) throws IOException {
+    private static int lines(Shell shell, InputStream in, Charset charset, Runnable before) throws IOException {
         int exitCode = EXIT_DONE;
         while (!shell.isFinished()) {
             before.run();
-            String line = readLine(in);
+            String line = readLine(in, charset);
             if (line == null) {
                 return exitCode;
             }
@@ -240,7 +229,7 @@ public final class Main {
     }
 
     /** Reads one line without reading ahead, because a command may take the remaining input as data. */
-    private static @Nullable String readLine(InputStream in) throws IOException {
+    private static @Nullable String readLine(InputStream in, Charset charset) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int next = in.read();
         if (next < 0) {
@@ -250,9 +239,8 @@ public final class Main {
             line.write(next);
             next = in.read();
         }
-        Charset charset = Charset.defaultCharset();
-        return line.toString(charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset)
-                .stripTrailing();
+        String text = line.toString(charset);
+        return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
     }
 
     /** Removes and parses the options that precede the command. */

@@ -5,6 +5,7 @@ import io.zookit.client.ClientException;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
 import io.zookit.tree.QuotaValues;
 import java.nio.charset.StandardCharsets;
@@ -209,10 +210,21 @@ final class QuotaCommands {
     private static void create(Shell shell, String path, @Nullable QuotaValues numbers) {
         byte[] data = numbers == null ? null : bytes(numbers);
         try {
-            Client.await(shell.client().create(path, data, CreateMode.PERSISTENT, Acl.OPEN_UNSAFE, 0));
+            Client.await(shell.client().create(path, data, CreateMode.PERSISTENT, inheritedAcl(shell), 0));
         } catch (ClientException failure) {
             expect(ErrorCode.NODE_EXISTS, failure);
         }
+    }
+
+    /** Returns the ACL of the quota directory. With an open ACL, the clients that a quota limits could change or delete it. */
+    private static List<Acl> inheritedAcl(Shell shell) {
+        return Client.await(shell.client().accessList(ZnodePath.QUOTA)).entries().stream()
+                // Without the admin permission, password hashes are masked. The creator's identities take their place.
+                .map(entry ->
+                        (entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x"))
+                                ? new Acl(entry.permissions(), new Id("auth", ""))
+                                : entry)
+                .toList();
     }
 
     private static void remove(Shell shell, String path) {

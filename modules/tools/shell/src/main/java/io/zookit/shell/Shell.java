@@ -9,6 +9,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -123,6 +124,7 @@ final class Shell implements AutoCloseable {
     }
 
     void run(List<String> words) {
+        InputEncoding.requireIntact(words);
         String name = words.get(0);
         List<String> rest = words.subList(1, words.size());
         Command command = commands.get(name);
@@ -131,6 +133,9 @@ final class Shell implements AutoCloseable {
                 command.action().run(this, arguments(command, rest));
             } else if (MORE.contains(name)) {
                 ExtendedCommands.run(this, name, rest);
+            } else if (settings.terminal()) {
+                throw new CommandException(
+                        "Command not found: " + name + ". Run help to list the commands.", Main.EXIT_UNKNOWN_COMMAND);
             } else {
                 printUsage();
                 throw new CommandException("Command not found: Command not found " + name, Main.EXIT_UNKNOWN_COMMAND);
@@ -140,6 +145,8 @@ final class Shell implements AutoCloseable {
         } catch (IllegalArgumentException wrong) {
             // An argument that the client rejects must not end the shell and its session.
             throw CommandException.failed(String.valueOf(wrong.getMessage()));
+        } catch (UncheckedIOException unreadable) {
+            throw CommandException.failed("Cannot read the input: " + unreadable.getCause());
         } finally {
             out.flush();
         }

@@ -99,10 +99,10 @@ final class TextFormats {
         }
     }
 
-    /** Parses comma-separated entries of the form {@code scheme:id:letters}. */
+    /** Parses comma-separated entries of the form {@code scheme:id:letters}. Trailing commas are ignored, as in ZooKeeper. */
     static List<Acl> accessList(String text) {
         List<Acl> entries = new ArrayList<>();
-        for (String part : splitEntries(text)) {
+        for (String part : splitEntries(text.replaceFirst(",+$", ""))) {
             if (part.indexOf(':') == part.lastIndexOf(':')) {
                 throw CommandException.failed(part + " does not have the form scheme:id:perm\nAcl is not valid : null");
             }

@@ -183,10 +183,11 @@ class LinesTest {
     void aCommandThatHasArrivedWithoutItsLettersIsRefused() throws IOException {
         List<String> words = List.of("-server", server.connectString(), "create", "/a", "gr\uFFFD\uFFFDe");
         InputStream in = InputStream.nullInputStream();
-        Map<String, String> ascii = Map.of("sun.jnu.encoding", "ANSI_X3.4-1968");
-        assertEquals(Main.EXIT_FAILED, Main.run(words, ascii, NO_TERMINAL, in, printer(out), printer(err)));
+
+        assertEquals(Main.EXIT_FAILED, Main.run(words, Map.of(), NO_TERMINAL, in, printer(out), printer(err)));
         assertTrue(lines(err).get(0).contains("LC_ALL"), err.toString(StandardCharsets.UTF_8));
-        assertEquals(0, Main.run(words, Map.of(), NO_TERMINAL, in, printer(out), printer(err)));
+        assertEquals(Main.EXIT_FAILED, run("create /a gr\uFFFDe"));
+        assertEquals(Main.EXIT_FAILED, run("get /a"));
     }
 
     /** As Apache ZooKeeper's command line prints a tree, and watches it. */
@@ -246,5 +247,40 @@ class LinesTest {
             var unused = shell.client().authenticate("nonsense", new byte[0]);
             assertEquals(Main.EXIT_FAILED, command.get());
         }
+    }
+
+    @Test
+    void aTrailingIdeographicSpaceIsData() throws IOException {
+        run("create /a x\u3000\r", "get /a");
+        assertTrue(lines(out).contains("x\u3000"), lines(out)::toString);
+    }
+
+    @Test
+    void anAclMayEndWithAComma() throws IOException {
+        assertEquals(0, run("create /a x ip:127.0.0.1:cdrwa,world:anyone:r,"));
+    }
+
+    @Test
+    void aMistypedCommandAtATerminalGetsOneLine() throws IOException {
+        List<String> words = List.of("-server", server.connectString(), "lss");
+        Settings terminal = new Settings(true, false, "vi", null);
+        assertEquals(
+                Main.EXIT_UNKNOWN_COMMAND,
+                Main.run(words, Map.of(), terminal, InputStream.nullInputStream(), printer(out), printer(err)));
+        assertEquals(List.of("Command not found: lss. Run help to list the commands."), lines(err));
+    }
+
+    @Test
+    void aQuotaIsProtectedLikeTheQuotaDirectory() throws IOException {
+        assertEquals(
+                0,
+                run(
+                        "addauth digest ann:secret",
+                        "create /a",
+                        "setAcl /zookeeper/quota auth::cdrw,world:anyone:r",
+                        "setquota -n 5 /a"));
+        assertEquals(Main.EXIT_FAILED, run("setquota -n 500 /a"));
+        assertEquals(Main.EXIT_FAILED, run("delete /zookeeper/quota/a/zookeeper_limits"));
+        assertEquals(0, run("addauth digest ann:secret", "delquota /a"));
     }
 }
