@@ -5,9 +5,9 @@ import {count, dateTime, parentOf} from './format.js';
 import {filterHash, pathColumn, sessionColumn, sessionLink, znodeLink} from './links.js';
 import {gaps, Report} from './report.js';
 import {get} from './server.js';
-import {numberColumn, Table, textColumn} from './table.js';
+import {addressColumn, numberColumn, Table, textColumn} from './table.js';
 
-const FIRST_RANKINGS = 3;
+const FIRST_RANKINGS = 4;
 const SECONDARY = {class: 'secondary'};
 
 const milliseconds = value => `${count(value)} ms`;
@@ -20,7 +20,7 @@ const sessionsOf = title => textColumn(title, 'name', {class: 'text', cell: ({na
 const SUBJECTS = {
   subtrees: [rankedPath('Subtree')],
   paths: [rankedPath('Path')],
-  sessions: [sessionColumn(), textColumn('User', 'user', {class: 'text'}), textColumn('Address', 'address', {class: 'text'})],
+  sessions: [sessionColumn(), textColumn('User', 'user', {class: 'text'}), addressColumn('address')],
   users: [sessionsOf('User')],
   clients: [sessionsOf('Address')],
 };
@@ -61,7 +61,7 @@ export function slowView(box) {
     pathColumn('Path', 'path'),
     sessionColumn(SECONDARY),
     textColumn('User', 'user', {class: 'text'}),
-    textColumn('Address', 'address', {class: 'text'}),
+    addressColumn('address'),
   ], 'No request has taken 100 ms.');
   const disks = new Table('Disks', [member, numberColumn('Slowest recent log write', 'slowest_log_write_millis', milliseconds)],
     'No recent log write has taken 5 ms.');

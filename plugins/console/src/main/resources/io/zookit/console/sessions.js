@@ -5,7 +5,7 @@ import {count, dateTime, duration, parentOf} from './format.js';
 import {pathColumn, sessionColumn, znodeLink} from './links.js';
 import {current, gaps, loginAdvice, Report} from './report.js';
 import {get, post} from './server.js';
-import {numberColumn, Table, textColumn} from './table.js';
+import {addressColumn, numberColumn, Table, textColumn} from './table.js';
 
 const CLOSE_POLL_MILLIS = 500;
 const CLOSE_MARGIN_MILLIS = 20000;
@@ -14,7 +14,7 @@ const NO_MATCH = 'No session matches.';
 
 const CLIENT = [
   textColumn('User', 'user', {class: 'text'}),
-  textColumn('Address', 'address', {class: 'text'}),
+  addressColumn('address'),
   textColumn('State', 'state', SECONDARY),
   numberColumn('Member', 'member', String, SECONDARY),
 ];
@@ -40,7 +40,7 @@ const CONNECTION = [
 const LOCAL = {class: 'secondary', optional: 'packets_received', hint: 'Only for the connections of this server'};
 const BACKLOG = [numberColumn('Outstanding', 'outstanding_requests', count, LOCAL), numberColumn('Max latency', 'max_latency', milliseconds, LOCAL)];
 
-const LOCAL_ADDRESS = textColumn('Address', 'remote_socket_address', {class: 'text'});
+const LOCAL_ADDRESS = addressColumn('remote_socket_address');
 
 const facts = (columns, row) => row ? columns.map(column => [element('dt', {}, column.title), element('dd', {}, column.cell(row))]) : [];
 

@@ -10,6 +10,12 @@ const COLLATOR = new Intl.Collator('en', {numeric: true});
 /** Returns a column that shows a field as text. */
 export const textColumn = (title, field, more = {}) => ({title, value: row => row[field], cell: row => String(row[field] ?? NONE), ...more});
 
+/** Returns a column of addresses, which may wrap anywhere but inside the port. */
+export const addressColumn = field => textColumn('Address', field, {class: 'text', cell: row => {
+  const [host, port] = String(row[field] ?? NONE).split(/(?=:\d+$)/);
+  return element('span', {}, host, port && element('span', {class: 'port'}, port));
+}});
+
 /** Returns a right-aligned column that shows a numeric field. */
 export const numberColumn = (title, field, format = count, more = {}) =>
   ({title, value: row => row[field], cell: row => row[field] == null ? NONE : format(row[field]), ...more, class: `number ${more.class ?? ''}`});

@@ -100,9 +100,9 @@ public interface HistoryQueries {
         long needed = Math.min(appliedZxid, lastChangeZxid.getAsLong());
         for (int polls = 0; !end.reaches(until, needed); polls++) {
             if (polls == End.POLLS_MAX) {
-                return Optional.of(
-                        "This history ends at zxid " + Zxid.text(end.zxid())
-                                + " and lacks newer changes: the member's disk is stalled, the member is out of date, or the files are a copy. Use another member.");
+                return Optional.of("This history ends at zxid " + Zxid.text(end.zxid())
+                        + " and lacks newer changes: the member's disk is stalled, the member is out of date, or the files are a copy"
+                        + " or belong to another server. Use another member, or name the ensemble with --server.");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(End.POLL_MILLIS));
             end = end();

@@ -69,7 +69,7 @@ final class EnsembleStatusCommand {
         }
     }
 
-    /** The server has no TLS client, so it queries a member that has only a TLS port through the leader. */
+    /** The server has neither a TLS client nor credentials, so it queries a member that requires them through the leader. */
     private final class RelayedLookup implements MembershipLookup {
         @Override
         public Optional<Identity> identify(Endpoint server) {
@@ -80,7 +80,7 @@ final class EnsembleStatusCommand {
         public Optional<MemberStatus> relayed(long serverId) {
             return node.operators()
                     .queries
-                    .submit(serverId, StatusQuery.PUBLIC)
+                    .submit(serverId, StatusQuery.COMPLETE)
                     .thenApply(json -> StatusQuery.status(Fields.parse(json)))
                     .completeOnTimeout(Optional.empty(), PROBE_MILLIS, TimeUnit.MILLISECONDS)
                     .join();

@@ -20,7 +20,10 @@ public final class LoadQueries {
 
     /** The rankings that usually show the cause of a load. */
     public static final List<String> FIRST = List.of(
-            "subtrees_by_requests_per_second", "sessions_by_requests_per_second", "users_by_requests_per_second");
+            "subtrees_by_requests_per_second",
+            "paths_by_requests_per_second",
+            "sessions_by_requests_per_second",
+            "users_by_requests_per_second");
 
     private final ControlChannel channel;
 

@@ -50,11 +50,14 @@ final class MemberProbe {
         return Observation.of(server, identified(server, report), null);
     }
 
-    /** Replaces the observation of a member that runs but cannot be probed, if another member relays its status. */
+    /** Replaces the observation of a member that runs but cannot be probed or withholds its details, if another member relays its status. */
     Observation relayed(Observation seen) {
         Long id = seen.id();
         Endpoint address = seen.address();
-        return id == null || address == null || !seen.mayServeOthers()
+        // Only Zookit reports an epoch.
+        boolean withholds = seen.report().text(Field.EPOCH) != null
+                && seen.report().config().isEmpty();
+        return (id == null || address == null || !(seen.mayServeOthers() || withholds))
                 ? seen
                 : lookup.relayed(id)
                         .map(report -> Observation.of(address, report, null))

@@ -5,15 +5,14 @@ import java.util.Optional;
 
 /** Obtains a member's status through a client session or through another member, instead of with a four-letter command. */
 public final class StatusQuery {
-    /** Requests what {@code memb} shows to anyone. */
-    public static final MemberQuery PUBLIC = new MemberQuery(MemberQuery.Kind.STATUS, 0);
+    /** Also requests the details that {@code memb} withholds from unauthenticated clients. */
+    public static final MemberQuery COMPLETE = new MemberQuery(MemberQuery.Kind.STATUS, 1);
 
     private StatusQuery() {}
 
     /** Returns the complete status of the connected server. */
     public static Optional<MemberStatus> complete(ControlChannel channel) throws InterruptedException {
-        return status(
-                MemberRound.run(channel, MemberQuery.CONNECTED_SERVER, new MemberQuery(MemberQuery.Kind.STATUS, 1)));
+        return status(MemberRound.run(channel, MemberQuery.CONNECTED_SERVER, COMPLETE));
     }
 
     /** Returns the status in a result, or empty if the query has failed. */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Apply changed limits, rate limits and superusers from zoo.cfg without a restart.",
             "Each server reads its own file. Without --server, ZK_SERVER and ID, reloads the server that the current user runs on this"
-                    + " machine, and needs no credentials. With them: " + EnsembleCommand.PERMISSION_HELP
+                    + " machine, and needs no credentials. Otherwise it requires write permission on /zookeeper/config."
         },
         footer = "Exit codes: 0 all changes are in effect, 1 a server was not reloaded or a change needs a restart,"
                 + " 2 nothing was changed because of an error.",

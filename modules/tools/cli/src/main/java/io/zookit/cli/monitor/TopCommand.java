@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "top",
         description = {
-            "Show the subtrees, sessions and users that cause the most load.",
+            "Show the subtrees, paths, sessions and users that cause the most load.",
             EnsembleCommand.PERMISSION_HELP
                     + " Without credentials, reports on the local server through its admin port."
         })
@@ -51,9 +51,7 @@ public final class TopCommand extends QueryCommand {
     @Parameters(arity = "0..1", hidden = true)
     private @Nullable String operand;
 
-    @Option(
-            names = "--all",
-            description = "Also rank by bytes, watches, children and data size, and rank paths and addresses.")
+    @Option(names = "--all", description = "Also rank by bytes, watches, children and data size, and rank addresses.")
     private boolean all;
 
     /** The client addresses, or one admin port. */
