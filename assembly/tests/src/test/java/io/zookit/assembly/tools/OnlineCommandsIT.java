@@ -15,13 +15,13 @@ import io.zookit.assembly.fixture.Waiting;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.model.Zxid;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
@@ -139,15 +139,8 @@ class OnlineCommandsIT {
 
     /** The certificates name only the host, so this also covers TLS by name. */
     @Test
-    void theHeaderOfTheProductionConfigurationSetsUpAnEnsemble() throws Exception {
-        String sample = Files.readString(HOME.resolve("conf/zoo_production.cfg"));
-
-        shell(
-                        commands(sample, 1)
-                                .replaceAll("HOSTS=.*", "HOSTS=localhost")
-                                .replace("/opt/zookit", HOME.toString()),
-                        Map.of())
-                .expect(0);
+    void theInstalledProductionConfigurationServesEveryCommand() throws Exception {
+        shell(HOME + "/bin/zkSetup.sh ensemble localhost", Map.of()).expect(0);
         List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
         List<String> lines = new ArrayList<>(List.of(
                 "secureClientPortAddress=localhost", "admin.enableServer=false", "consensus.zab.heartbeatTimeout=0"));
@@ -157,11 +150,11 @@ class OnlineCommandsIT {
             Path etc = directory.resolve("etc-" + id);
             String data = directory.resolve("var-" + id).toString();
             shell(
-                            commands(sample, 2)
-                                    .replaceAll("ID=1 .*", "ID=" + id + " HOST=localhost")
-                                    .replaceAll("id zookit .*| -[og] zookit", "")
-                                    .replace("/etc/zookit", etc.toString())
-                                    .replace("/var/lib/zookit", data),
+                            "cd ensemble/server-1; echo " + id + " > data/myid\n"
+                                    + installation()
+                                            .replaceAll("(?m)^(id|chown|systemctl|cp /opt).*", "")
+                                            .replace("/etc/zookit", etc.toString())
+                                            .replace("/var/lib/zookit", data),
                             Map.of())
                     .expect(0);
             Files.writeString(
@@ -180,12 +173,8 @@ class OnlineCommandsIT {
             Waiting.until(() -> shell(status, Map.of()).exitCode() == 0, servers.get(id - 1)::text);
         }
         shell(
-                        commands(sample, 4)
-                                .replace("zk1.example.org:2281", "localhost:" + ports.get(0))
-                                .replace("zk2.example.org:2281", "localhost:" + ports.get(1))
-                                .replace("zk3.example.org:2281", "localhost:" + ports.get(2))
-                                .replace("/opt/zookit", HOME.toString())
-                                .replace(" status", " status --timeout 20"),
+                        ". ensemble/operator/env.sh; " + HOME + "/bin/zkTool.sh status --timeout 20 --server localhost:"
+                                + ports.get(0),
                         Map.of())
                 .expect(0, "HEALTHY");
         assertEquals(
@@ -195,32 +184,27 @@ class OnlineCommandsIT {
                         .filter(line -> line.matches(".* (WARN|ERROR) .*"))
                         .toList());
 
-        String superuser = Files.readString(directory.resolve("superuser")).strip();
+        String superuser = "super:"
+                + Files.readString(directory.resolve("ensemble/operator/password"))
+                        .strip();
         Map<String, String> local =
                 Map.of("ZOOCFGDIR", directory.resolve("etc-1").toString(), "ZK_AUTH", "digest:" + superuser);
         ClientOptions application = ClientOptions.of("localhost:" + ports.get(0))
                 .withProperties(Map.of(
                         "zookeeper.client.secure", "true",
                         "zookeeper.ssl.keyStore.location",
-                                directory.resolve("operator").toString(),
+                                directory.resolve("ensemble/operator").toString(),
                         "zookeeper.ssl.trustStore.location",
-                                directory.resolve("ca.crt").toString()));
+                                directory.resolve("ensemble/ca/ca.crt").toString()));
         runAll(local, List.of(), application, true);
         ToolRun.tool(directory, local, "check-config").expect(0, "a server would start with it");
         ToolRun.tool(directory, local, "doctor", "etc-1/zoo.cfg").expect(0, "no problems found");
         ToolRun.tool(directory, local, "takeover", "--back").expect(0, "Nothing was changed");
     }
 
-    /** Returns the commands of one numbered step in the header. */
-    private static String commands(String sample, int step) {
-        return sample.substring(sample.indexOf("# " + step + ". "))
-                .lines()
-                .skip(1)
-                .dropWhile(line -> !line.equals("#"))
-                .skip(1)
-                .takeWhile(line -> !line.equals("#"))
-                .map(line -> line.substring(1))
-                .collect(Collectors.joining("\n"));
+    /** Returns the manual's commands that install a member's directory. */
+    private static String installation() throws IOException {
+        return Files.readString(HOME.resolve("docs/operate/secure-setup.md")).split("```(sh)?", -1)[1];
     }
 
     private ToolRun shell(String commands, Map<String, String> environment) throws Exception {
