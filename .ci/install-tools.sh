@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets JAVA25_HOME.
+# Installs the missing programs that the linters and tests need. Source it: it extends PATH and sets JAVA25_HOME and OLD_BASH.
 
 if [ "$(id -u)" != 0 ]; then
   echo "Run this as root: some tests switch users and create network namespaces. Other users can run mvn verify -Ppremerge or .ci/full." >&2
@@ -9,7 +9,9 @@ fi
 packages=()
 command -v chromium chromium-browser google-chrome > /dev/null || packages+=(chromium)
 echo '#include <stdio.h>' | cc -E - > /dev/null 2>&1 || packages+=(gcc libc6-dev)
-for program_and_package in ip:iproute2 npx:npm openssl:openssl rclone:rclone script:bsdutils setpriv:util-linux shellcheck:shellcheck strace:strace; do
+[ -e /usr/share/i18n/charmaps/GBK.gz ] || packages+=(locales)
+for program_and_package in ip:iproute2 lsof:lsof npx:npm openssl:openssl ps:procps \
+  rclone:rclone script:bsdutils setpriv:util-linux shellcheck:shellcheck strace:strace; do
   command -v "${program_and_package%:*}" > /dev/null || packages+=("${program_and_package#*:}")
 done
 if [ "${#packages[@]}" -gt 0 ]; then
@@ -39,6 +41,11 @@ fi
 if ! command -v actionlint > /dev/null; then
   install_from_conda_forge actionlint actionlint=1.7.12
   export PATH="$PATH:$tools/actionlint/bin"
+fi
+
+if [ -z "${OLD_BASH:-}" ]; then
+  install_from_conda_forge bash bash=4.4.18
+  export OLD_BASH="$tools/bash/bin/bash"
 fi
 
 for jdk in /usr/lib/jvm/*; do

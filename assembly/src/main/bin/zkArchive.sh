@@ -8,6 +8,9 @@
 #
 # Exit codes: 0 success, or another process is building the archive; 1 failure.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 # The comment above is the help text.
 for argument in "$@"; do
   case "$argument" in
@@ -20,7 +23,7 @@ set -uo pipefail
 script="$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")"
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 set +u
-. "$ZOOBINDIR/zkEnv.sh"
+. "$ZOOBINDIR/zkEnv.sh" || exit
 set -u
 
 archive="$ZOOKEEPER_PREFIX/classes.jsa"
@@ -45,7 +48,7 @@ work="$(mktemp -d)"
 new="$archive.new"
 trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool}-classes.jsa.new' EXIT
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
-LC_ALL=C tr -d '\000\376\377' < "$ZOOCFG" | sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
+LC_ALL=C tr -d '\000\376\377' < "$ZOOCFG" | LC_ALL=C sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
   > "$work/zoo.cfg"
 printf '\n%s\n' "dataDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
 # Other plugins may write to places that their settings name. These lines override both earlier ones and system properties.

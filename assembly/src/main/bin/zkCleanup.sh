@@ -5,6 +5,9 @@
 # Without directories it cleans those that zoo.cfg names. The server may be running.
 # To have the server do this itself, set autopurge.snapRetainCount and autopurge.purgeInterval.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 # The comment above is the help text.
 for argument in "$@"; do
   case "$argument" in
@@ -22,7 +25,8 @@ while [ -L "$script" ]; do
 done
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 
-. "$ZOOBINDIR/zkEnv.sh"
+config_anywhere=yes
+. "$ZOOBINDIR/zkEnv.sh" || exit
 
 directories=()
 options=()

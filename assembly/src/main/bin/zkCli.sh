@@ -7,6 +7,9 @@
 #
 # Without a command it reads lines from standard input; help lists the commands. Exit codes: 0 done, 1 failed, 127 there is no such command.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 script="${BASH_SOURCE[0]}"
 while [ -L "$script" ]; do
   target="$(readlink "$script")"
@@ -17,18 +20,12 @@ while [ -L "$script" ]; do
 done
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 
-. "$ZOOBINDIR/zkEnv.sh"
+. "$ZOOBINDIR/zkEnv.sh" || exit
 use_utf8
 
 # From the class path: java would take -server after a module's name for an option of its own.
-classpath=""
-for part in zookit-launchers zookit-shell zookit-client zookit-config zookit-relay zookit-subtree zookit-tree zookit-model zookit-wire zookit-tls zookit-sasl zookit-spi slf4j-api picocli \
-  jline-reader jline-terminal jline-native; do
-  for jar in "$ZOOLIBDIR/$part"*.jar; do
-    # A distribution may leave JLine out.
-    [ ! -e "$jar" ] || classpath="$classpath:$jar"
-  done
-done
+select_jars zookit-launchers zookit-shell zookit-client zookit-config zookit-relay zookit-subtree zookit-tree zookit-model zookit-wire zookit-tls zookit-sasl zookit-spi slf4j-api picocli \
+  jline-reader jline-terminal jline-native
 read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 default_tool_flags
 if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then
@@ -42,4 +39,4 @@ if [ -t 1 ]; then tool_flags+=("-Dzookit.screen=true"); else tool_flags+=("-Dzoo
 if [ -t 2 ]; then tool_flags+=("-Dzookit.terminal=true"); else tool_flags+=("-Dzookit.terminal=false"); fi
 # JLine calls native code for the terminal.
 [ "$JAVA_FEATURE_VERSION" -lt 22 ] || tool_flags+=("--enable-native-access=ALL-UNNAMED")
-exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${tool_flags[@]}" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "${classpath#:}" org.apache.zookeeper.ZooKeeperMain "$@"
+exec "$JAVA" "-Xmx${ZK_CLIENT_HEAP:-256}m" "${tool_flags[@]}" "${user_flags[@]}" "-Dzookit.config=$ZOOCFG" -cp "$classpath" org.apache.zookeeper.ZooKeeperMain "$@"

@@ -12,12 +12,16 @@
 #   --gateway-port PORT    with start: also runs a session gateway on this port, whose clients stay connected when a server fails
 #
 # The first start writes DIR/N/zoo.cfg and DIR/N/data/myid. Later starts use these files, so you can edit them; delete DIR to start over.
+# It also creates a superuser for the tools and the console, and keeps the credentials in DIR/superuser.
 # Without server numbers, a command applies to all servers. start skips servers that are running. restart handles one server at a time, so
 # the ensemble stays available. kill ends a process as a crash would. The environment variables of zkServer.sh apply to every server;
 # ZK_SERVER_HEAP defaults to 256 MB here. Later starts include the gateway, until you delete DIR/gateway. Only stop without server numbers
 # ends it.
 #
 # Exit codes: 0 success (start, restart and status also require a leader), 1 failure, 2 invalid invocation.
+
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
 
 # The comment above is the help text.
 for argument in "$@"; do
@@ -134,8 +138,11 @@ value_of() {
     printf -v code %d "'$char"
     if [ "$char" = "\\" ]; then
       printf '\\\\'
-    elif [ "$code" -lt 128 ]; then
+    elif [ "$code" -ge 0 ] && [ "$code" -lt 128 ]; then
       printf %s "$char"
+    elif [ "${BASH_VERSINFO[0]}" -lt 4 ]; then
+      # Here the code is only that of the first byte.
+      printf '\\u%s%s' $(printf %s "$char" | iconv -t UTF-16BE | od -An -tx1)
     elif [ "$code" -lt 65536 ]; then
       printf '\\u%04x' "$code"
     else
@@ -144,8 +151,23 @@ value_of() {
   done
 }
 
+# Writes random credentials to DIR/superuser, and prints their digest id.
+create_superuser() (
+  credentials="super:$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')"
+  umask 077
+  echo "$credentials" > "$directory/superuser" || exit
+  ZOOBINDIR="$bin"
+  . "$bin/zkEnv.sh" >&2 || exit
+  select_jars zookit-launchers
+  "$JAVA" -cp "$classpath" org.apache.zookeeper.server.auth.DigestAuthenticationProvider "$credentials" | sed -n 's/^super:.*->//p' | grep .
+)
+
+has_plugin() {
+  [ -d "${ZOOPLUGINDIR:-$bin/../plugins}/$1" ]
+}
+
 create() {
-  local number member
+  local number member superuser=""
   count="${count:-3}"
   client_port="${client_port:-2181}"
   quorum_port="${quorum_port:-2888}"
@@ -155,6 +177,9 @@ create() {
   [ "$count" -ge 2 ] || usage "An ensemble needs at least 2 servers. Use bin/zkServer.sh for a standalone server."
   mkdir -p "$directory" || exit 1
   directory="$(CDPATH= cd "$directory" && pwd -P)"
+  if has_plugin auth-digest && has_plugin auth-super; then
+    superuser="$(create_superuser)" || exit 1
+  fi
   for ((number = 1; number <= count; number++)); do
     mkdir -p "$directory/$number/data" || exit 1
     echo "$number" > "$directory/$number/data/myid"
@@ -174,6 +199,11 @@ create() {
       echo "autopurge.snapRetainCount=3"
       echo "autopurge.purgeInterval=1"
       echo "4lw.commands.whitelist=srvr,stat,ruok,isro,mntr,conf"
+      [ -z "$superuser" ] || echo "DigestAuthenticationProvider.superDigest=$superuser"
+      if [ -n "$superuser" ] && has_plugin console; then
+        echo "management.console.users=$superuser"
+        echo "management.console.writes=true"
+      fi
     } > "$(config_of "$number")" || exit 1
   done
 }
@@ -275,7 +305,7 @@ client_of() {
 
 # Prints the console URL of each running server that has an admin port.
 print_consoles() {
-  [ -d "${ZOOPLUGINDIR:-$bin/../plugins}/console" ] || return 0
+  has_plugin console || return 0
   local number config port scheme
   for number in $(existing); do
     config="$(config_of "$number")"
@@ -336,7 +366,7 @@ stop_gateway() {
 
 # Prints all servers and how to connect; succeeds when one of them leads.
 print_status() {
-  local number mode client leads=1 connect=""
+  local number mode client leads=1 connect="" credentials=""
   for number in $(existing); do
     mode="$(mode_of "$number")"
     client="$(client_of "$number")"
@@ -351,6 +381,12 @@ print_status() {
     printf 'gateway   %-15s  not running\n' "127.0.0.1:$saved_gateway_port"
   fi
   print_consoles
+  [ ! -r "$directory/superuser" ] || credentials="$(< "$directory/superuser")"
+  if [ -n "$credentials" ] && has_plugin console; then
+    echo "log in to a console as ${credentials%%:*} with the password ${credentials#*:}"
+  fi
+  echo "for zkCli.sh and zkTool.sh, run:"
+  echo "  export ZK_SERVER=$connect${credentials:+ ZK_AUTH=digest:$credentials}"
   echo "connect to $connect"
   return "$leads"
 }

@@ -16,7 +16,8 @@
 #   ZOO_FOOTPRINT              small: the server and the gateway use less memory, and have a lower peak throughput
 # DIR/zookeeper-env.sh and DIR/java.env are read in this order, before the defaults are filled in.
 
-# Another script may source this file to get JAVA and CLASSPATH, with ZOOBINDIR unset or relative.
+# Another script may source this file to get JAVA and CLASSPATH, with ZOOBINDIR unset or relative. Its shell may be Bash 3.2 in POSIX mode,
+# which has no process substitution.
 case "${ZOOBINDIR:-}" in
   /*/bin | /bin) ;;
   *) ZOOBINDIR="$(CDPATH='' cd "${ZOOBINDIR:-$(dirname "${BASH_SOURCE[0]}")}" && pwd -P)" ;;
@@ -29,6 +30,25 @@ ZOOKEEPER_PREFIX="${ZOOKEEPER_PREFIX:-/}"
 if [ $# -gt 1 ] && [ "$1" = "--config" ]; then
   ZOOCFGDIR="$2"
   shift 2
+fi
+# A script that sets config_anywhere also accepts the option after its command. "zkTool.sh reload --config FILE" is another option.
+if [ -n "${config_anywhere:-}" ]; then
+  other_arguments=()
+  while [ $# -gt 0 ] && [ "$1" != -- ]; do
+    case "$1" in --config=?*) set -- --config "${1#*=}" "${@:2}" ;; esac
+    if [ "$1" = --config ] && [ $# -gt 1 ] && { [ -d "$2" ] || [[ " ${other_arguments[*]} " != *" reload "* ]]; }; then
+      if [ ! -d "$2" ]; then
+        echo "--config $2: expected the directory that contains zoo.cfg" >&2
+        exit 2
+      fi
+      ZOOCFGDIR="$2"
+      shift
+    else
+      other_arguments+=("$1")
+    fi
+    shift
+  done
+  set -- "${other_arguments[@]}" "$@"
 fi
 if [ -z "${ZOOCFGDIR:-}" ]; then
   if [ -e "$ZOOKEEPER_PREFIX/conf" ]; then
@@ -43,7 +63,7 @@ is_windows_text() {
   LC_ALL=C grep -qE $'\r$|^\xef\xbb\xbf' "$1"
 }
 as_unix_text() {
-  LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | tr -d '\r'
+  LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | LC_ALL=C tr -d '\r'
 }
 if [ -f "$ZOOCFGDIR/zookeeper-env.sh" ]; then
   if is_windows_text "$ZOOCFGDIR/zookeeper-env.sh"; then
@@ -98,7 +118,7 @@ name_unread_environment() {
         echo "WARNING: $directory/environment is not read, so its option ${name%=} has no effect. Copy it to SERVER_JVMFLAGS in java.env." >&2
         unread_environment=yes
       fi
-    done < <(sed '/^[[:space:]]*#/d' "$directory/environment" | grep -oE -- "${server_property}[^=[:space:]]*=")
+    done <<< "$(sed '/^[[:space:]]*#/d' "$directory/environment" | grep -oE -- "${server_property}[^=[:space:]]*=")"
   done
 }
 
@@ -109,16 +129,40 @@ property() {
   [ -r "$file" ] || return 0
   IFS= read -r line < "$file"
   case "$line" in
-    $'\xff\xfe'* | $'\xfe\xff'*) read_last_value "$1" <<< "$(tr -d '\000\376\377' < "$file")" ;;
+    $'\xff\xfe'* | $'\xfe\xff'*) read_last_value "$1" <<< "$(LC_ALL=C tr -d '\000\376\377' < "$file")" ;;
     *) read_last_value "$1" < "$file" ;;
   esac
   case "$value" in
     *\\*)
       value="$(LC_ALL=C sed -e 's/\\\\/\\u005c/g' -e 's/\\\([^u]\)/\1/g' <<< "$value")"
-      value="$(LC_ALL=C.UTF-8 printf %b "$value" 2> /dev/null)"
+      value="$(decode_unicode_escapes "$value")"
       ;;
   esac
   printf '%s\n' "$value"
+}
+
+# Prints a text with its \uXXXX escapes as UTF-8. printf can do that only from Bash 4.2, and only in a UTF-8 locale.
+decode_unicode_escapes() {
+  local rest="$1" pattern='^([^\\]*)\\u([0-9a-fA-F]{4})(.*)$' code high=0 bytes
+  while [[ "$rest" =~ $pattern ]]; do
+    printf %s "${BASH_REMATCH[1]}"
+    code=$((16#${BASH_REMATCH[2]})) rest="${BASH_REMATCH[3]}"
+    if ((code < 0x80)); then
+      bytes=("$code")
+    elif ((code < 0x800)); then
+      bytes=($((0xc0 | code >> 6)) $((0x80 | code & 63)))
+    elif ((code < 0xd800 || code > 0xdfff)); then
+      bytes=($((0xe0 | code >> 12)) $((0x80 | code >> 6 & 63)) $((0x80 | code & 63)))
+    elif ((code < 0xdc00)); then
+      high=$((0x10000 + (code & 1023) * 1024))
+      continue
+    else
+      code=$((high | code & 1023))
+      bytes=($((0xf0 | code >> 18)) $((0x80 | code >> 12 & 63)) $((0x80 | code >> 6 & 63)) $((0x80 | code & 63)))
+    fi
+    printf %b "$(printf '\\x%02x' "${bytes[@]}")"
+  done
+  printf %s "$rest"
 }
 
 # Fills value from the lines that come in, without white space around it.
@@ -189,9 +233,13 @@ use_utf8() {
       *[Uu][Tt][Ff]*) is_utf8 "$name" || wanted=yes ;;
     esac
   done
-  if [ -n "$wanted" ] && is_utf8 C.UTF-8; then
-    export LC_ALL=C.UTF-8
-  fi
+  # CentOS 7 and older versions of macOS lack the first.
+  for name in C.UTF-8 en_US.UTF-8; do
+    if [ -n "$wanted" ] && is_utf8 "$name"; then
+      export LC_ALL="$name"
+      return
+    fi
+  done
 }
 
 # Whether a locale exists here, and takes two bytes for one letter. The shell says on standard error when there is none of that name, and keeps the
@@ -282,7 +330,7 @@ add_options_of_files() {
       *) continue ;;
     esac
     if [ -f "$file" ] && [ -r "$file" ]; then
-      read -r -d '' -a words < <(sed 's/#.*//' "$file") || true
+      read -r -d '' -a words <<< "$(sed 's/#.*//' "$file")" || true
       all_user_flags+=("${words[@]/#/$prefix}")
     fi
   done
@@ -352,7 +400,9 @@ add_small_heap_options() {
     initial=8
   fi
   if [ -z "$user_initial_heap" ] && [ "$heap_megabytes" -gt "$initial" ] && ! user_sets AlwaysPreTouch; then
-    java_command+=("-Xms${initial}m")
+    # The smaller minimum lets a server release the heap that its startup has needed.
+    java_command+=("-XX:InitialHeapSize=${initial}m")
+    add_default_options -XX:MinHeapSize=8m
   fi
 }
 
@@ -374,6 +424,45 @@ ZOO_DEFAULT_HEAP="${ZOO_DEFAULT_HEAP:-1000}"
 [ -n "${fits_heap:-}" ] || ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-$ZOO_DEFAULT_HEAP}"
 SERVER_JVMFLAGS="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
+
+# Fills own_jars and module_path with the distribution's jars in lib/, and foreign_path with those that the user has added. These need not be
+# valid modules. Of several versions of a bundled library, only the newest is used. The class DistributionJars has the same rules.
+find_libraries() {
+  local jar name versions newest
+  own_jars=() module_path="" foreign_path=""
+  for jar in "$ZOOLIBDIR"/*.jar; do
+    name="${jar##*/}"
+    name="${name%%-[0-9]*}"
+    case "$name" in
+      zookit-*) ;;
+      disruptor | jline-native | jline-reader | jline-terminal | jline-terminal-jni | logback-classic | logback-core | picocli | slf4j-api)
+        versions=("$ZOOLIBDIR/$name"-[0-9]*.jar)
+        if [ "${#versions[@]}" -gt 1 ]; then
+          newest="$(printf '%s\n' "${versions[@]}" | sed "s/.*$name-//" | LC_ALL=C sort -t . -k 1,1n -k 2,2n -k 3,3n | tail -n 1)"
+          [ "${jar##*/}" = "$name-$newest" ] || continue
+        fi
+        ;;
+      *)
+        foreign_path="${foreign_path:+$foreign_path:}$jar"
+        continue
+        ;;
+    esac
+    own_jars+=("$jar")
+    module_path="${module_path:+$module_path:}$jar"
+  done
+}
+find_libraries
+
+# Fills classpath with those of own_jars whose names start with one of the arguments, in the order of the arguments.
+select_jars() {
+  local prefix jar
+  classpath=""
+  for prefix; do
+    for jar in "${own_jars[@]}"; do
+      case "$jar" in "$ZOOLIBDIR/$prefix"-*) classpath="${classpath:+$classpath:}$jar" ;; esac
+    done
+  done
+}
 
 # The last line of the server's archive, which names the jars that it was built from. The JVM accepts an archive from a copy of the jars, but its
 # classes then keep their old location, and sealed packages fail to load.

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # Runs a session gateway in the foreground: zkGateway.sh --help. GATEWAY_JVMFLAGS holds additional JVM options.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 script="${BASH_SOURCE[0]}"
 while [ -L "$script" ]; do
   target="$(readlink "$script")"
@@ -12,7 +15,7 @@ done
 ZOOBINDIR="$(CDPATH='' cd "$(dirname "$script")" && pwd -P)"
 
 # shellcheck source=/dev/null
-. "$ZOOBINDIR/zkEnv.sh"
+. "$ZOOBINDIR/zkEnv.sh" || exit
 use_utf8
 
 # A restarted member may have a new address, so names are cached only briefly.
@@ -22,6 +25,9 @@ if [ "$JAVA_FEATURE_VERSION" -ge 22 ]; then
 fi
 if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
   java_command+=("--sun-misc-unsafe-memory-access=allow")
+fi
+if [ -n "${foreign_path:-}" ]; then
+  java_command+=(--class-path "$foreign_path" -Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider -Dslf4j.internal.verbosity=WARN)
 fi
 user_flags=()
 heap_megabytes=0
@@ -39,6 +45,6 @@ exec "${java_command[@]}" \
   "-Dlogback.configurationFile=$ZOOKEEPER_PREFIX/conf/logback.xml" \
   "${user_flags[@]}" \
   "-Dzookit.plugins=$ZOOPLUGINDIR" \
-  --module-path "${ZOOLIBDIR:?}" \
+  --module-path "${module_path:?}" \
   --add-modules ALL-DEFAULT,io.zookit.tls \
   -m io.zookit.gateway/io.zookit.gateway.Main "$@"

@@ -6,10 +6,13 @@
 #
 # --force deletes the data that is there, of every storage, but no copy of it under another name. Exit codes: 0 done, 1 not done, also after -h (as in Apache's script), but not after --help.
 
-ZOOBINDIR="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
+ZOOBINDIR="$(dirname "$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")")"
 arguments=("$@")
 set --
-. "$ZOOBINDIR/zkEnv.sh"
+. "$ZOOBINDIR/zkEnv.sh" || exit
 set -- "${arguments[@]}"
 
 usage() {
@@ -75,7 +78,7 @@ fi
 
 # What root makes belongs to the owner of the directory it is in: the server runs as that user.
 like_above() {
-  [ "$(id -u)" != 0 ] || chown --reference="$(dirname "$1")" "$1"
+  [ "$(id -u)" != 0 ] || chown "$(ls -ldnL "$(dirname "$1")" | awk '{ print $3 ":" $4 }')" "$1"
 }
 
 for directory in "$data" ${log:+"$log"}; do

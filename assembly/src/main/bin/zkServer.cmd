@@ -22,7 +22,8 @@ endlocal & set "LARGE=%LARGE%" & set "ZOOHEAP=%ZOOHEAP%"
 if defined LARGE set "HEAP_OPTIONS=-XX:+UseG1GC -XX:MaxNewSize=96m -XX:MaxGCPauseMillis=30 -XX:G1MixedGCCountTarget=64 -XX:InitiatingHeapOccupancyPercent=60 -XX:InitialRAMPercentage=75"
 rem Options that shorten startup and warm-up; zkEnv.sh explains them.
 set "TUNING_OPTIONS=@JIT_OPTIONS@ -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false -XX:MaxHeapFreeRatio=100"
-"%JAVA%" %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" --module-path "%ZOOLIBDIR%" --add-modules ALL-DEFAULT -m io.zookit.launchers/org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
+rem From the class path, the launcher selects the modules itself, so lib may contain other jars.
+"%JAVA%" %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" -cp "%ZOOLIBDIR%\*" org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
 exit /b %ERRORLEVEL%
 
 :unexpected

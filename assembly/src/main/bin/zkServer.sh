@@ -7,6 +7,9 @@
 # start-foreground replaces the script with the Java process, so signals reach the server and the exit code is the server's:
 # 0 normal shutdown, 1 failure (including machine and network failures), 2 invalid invocation or configuration, 3 unusable data directory.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 # The comment above is the help text.
 for argument in "$@"; do
   case "$argument" in
@@ -28,8 +31,8 @@ case "$script" in
   *) ZOOBINDIR="$(pwd -P)" ;;
 esac
 
-fits_heap=yes
-. "$ZOOBINDIR/zkEnv.sh"
+fits_heap=yes config_anywhere=yes
+. "$ZOOBINDIR/zkEnv.sh" || exit
 verb="${1:-}"
 
 if [ -n "${2:-}" ]; then
@@ -38,6 +41,44 @@ if [ -n "${2:-}" ]; then
     *) ZOOCFG="$ZOOCFGDIR/$2" ;;
   esac
 fi
+
+# These three functions use /proc where it exists, because a container may lack ps and lsof.
+command_of() {
+  if [ -d /proc/self ]; then tr '\0' ' ' < "/proc/$1/cmdline"; else ps -ww -o args= -p "$1"; fi
+} 2> /dev/null
+
+working_directory_of() {
+  if [ -d /proc/self ]; then readlink "/proc/$1/cwd"; else lsof -a -d cwd -p "$1" -Fn | sed -n 's/^n//p'; fi
+} 2> /dev/null
+
+server_processes() {
+  if [ -d /proc/self ]; then grep -la QuorumPeerMain /proc/[0-9]*/cmdline | cut -d / -f 3; else pgrep -f QuorumPeerMain; fi
+} 2> /dev/null
+
+# A relative pid file is below the directory in which the server was started. Changes to that directory, if exactly one daemon has been
+# started with this configuration file.
+enter_server_directory() {
+  local pid directory file found=()
+  [[ "$ZOOPIDFILE" != /* ]] && ! server_lives || return 0
+  for pid in $(server_processes); do
+    directory="$(working_directory_of "$pid")"
+    file="$(command_of "$pid")"
+    file="${file##*QuorumPeerMain }"
+    [[ "$file" == /* ]] || file="$directory/$file"
+    if [ "${file% }" -ef "$ZOOCFG" ] && [ "$(cat "$directory/$ZOOPIDFILE" 2> /dev/null)" = "$pid" ]; then
+      found+=("$directory")
+    fi
+  done
+  if [ "${#found[@]}" -eq 1 ]; then
+    [[ "$ZOOCFG" == /* ]] || ZOOCFG="$PWD/$ZOOCFG"
+    [[ "$ZOOCFGDIR" == /* ]] || ZOOCFGDIR="$PWD/$ZOOCFGDIR"
+    cd "${found[0]}" || exit 1
+  elif [ "${#found[@]}" -gt 1 ] || client_port_answers; then
+    echo "A server is running, but $ZOOPIDFILE does not identify it. That path is relative to the working directory, $PWD." \
+      "Stop the server as the user and in the directory that started it, or with Ctrl+C if it runs in the foreground." >&2
+    exit 1
+  fi
+}
 
 # Returns whether a process has been started with a configuration file for another data directory than the one that holds the pid file.
 runs_other_configuration() {
@@ -55,16 +96,20 @@ runs_other_configuration() {
 
 # True when the process in the pid file lives and, where that can be seen, is this server: after a crash or a reboot, another process or a thread may
 # have its number. That of another user cannot be signalled, and lives all the same.
+# The process may exit during these checks, so their errors are discarded.
 server_lives() {
-  local pid
-  [ -f "$ZOOPIDFILE" ] && pid="$(cat "$ZOOPIDFILE")" && [ -n "$pid" ] && { kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; } || return 1
+  local pid command main='io\.zookit\.server\.Main|org\.apache\.zookeeper\.server\.'
+  [ -f "$ZOOPIDFILE" ] && pid="$(cat "$ZOOPIDFILE")" && [ -n "$pid" ] || return 1
+  kill -0 "$pid" || [ -d "/proc/$pid" ] || [[ "$(LC_ALL=C && kill -0 "$pid" 2>&1)" == *"not permitted"* ]] || return 1
   if [ -r "/proc/$pid/cmdline" ]; then
     grep -qsx "Tgid:[[:space:]]*$pid" "/proc/$pid/status" && ! runs_other_configuration "$pid" || return 1
-    tr '\0' ' ' < "/proc/$pid/cmdline" | grep -qE 'io\.zookit\.server\.Main|org\.apache\.zookeeper\.server\.' ||
+    command_of "$pid" | grep -qE "$main" ||
       # Apache ZooKeeper may have been started through a wrapper class or an argument file.
-      [ -n "$(find "/proc/$pid/fd" -lname '*/version-2/log.*' 2> /dev/null)" ]
+      [ -n "$(find "/proc/$pid/fd" -lname '*/version-2/log.*')" ]
+  elif command="$(command_of "$pid")"; then
+    [[ "$command" =~ $main ]] || lsof -p "$pid" -Fn | grep -q '/version-2/log\.'
   fi
-}
+} 2> /dev/null
 
 # Exits if Apache ZooKeeper is writing this server's log. It takes no lock, and leaves no pid file if a service manager runs it in the foreground.
 # The server would write to its directory before it found the port in use.
@@ -174,11 +219,11 @@ find_jars() {
   if [ -r "$logback" ] && [[ "$(< "$logback") ${SERVER_JVMFLAGS} ${JVMFLAGS:-}" =~ resource[[:space:]]*=|logback\.configurationFile ]]; then
     logging_path="${logging_path:+$logging_path:}$ZOOCFGDIR"
   fi
-  for jar in "$ZOOLIBDIR"/*.jar; do
+  [ -z "$foreign_path" ] || logging_path="${logging_path:+$logging_path:}$foreign_path"
+  for jar in "${own_jars[@]}"; do
     case "${jar##*/}" in
       jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
-      zookit-* | disruptor-* | logback-classic-[0-9]* | logback-core-[0-9]* | slf4j-api-*) server_path="${server_path:+$server_path:}$jar" ;;
-      *) logging_path="${logging_path:+$logging_path:}$jar" ;;
+      *) server_path="${server_path:+$server_path:}$jar" ;;
     esac
   done
 }
@@ -398,6 +443,7 @@ client_port_answers() {
 }
 
 stop() {
+  enter_server_directory
   echo -n "Stopping zookeeper ... "
   if [ ! -f "$ZOOPIDFILE" ]; then
     # Where a user may not look, each file seems to be missing.
@@ -410,11 +456,10 @@ stop() {
       return 1
     fi
     echo "no zookeeper to stop (could not find file $ZOOPIDFILE)"
-    case "$ZOOPIDFILE" in
-      /*) ;;
-      *) echo "That path is relative to the working directory, $PWD: stop the server from the directory where it was started" >&2 ;;
-    esac
     return 0
+  elif [ ! -r "$ZOOPIDFILE" ]; then
+    echo "this user has no permission to read $ZOOPIDFILE"
+    return 1
   fi
   local tenths=0
   if server_lives && ! kill "$(cat "$ZOOPIDFILE")" 2> /dev/null && server_lives; then
@@ -466,12 +511,8 @@ find_client_port() {
 }
 
 status() {
-  local part jar classpath="" user_flags tool_flags
-  for part in zookit-launchers zookit-config zookit-wire zookit-model zookit-status zookit-client zookit-tls zookit-spi slf4j-api; do
-    for jar in "$ZOOLIBDIR/$part-"*.jar; do
-      classpath="$classpath:$jar"
-    done
-  done
+  local classpath user_flags tool_flags
+  select_jars zookit-launchers zookit-config zookit-wire zookit-model zookit-status zookit-client zookit-tls zookit-spi slf4j-api
   # These variables also hold the server's heap, agents and JMX port, so only the properties for TLS are taken from them.
   local flag properties=()
   read_flags "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JVMFLAGS:-} ${_JAVA_OPTIONS:-}"
@@ -481,7 +522,7 @@ status() {
   done
   read_flags "${CLIENT_JVMFLAGS:-}"
   default_tool_flags
-  "$JAVA" -XX:-UsePerfData "${tool_flags[@]}" "${user_flags[@]}" "${properties[@]}" -cp "${classpath#:}" io.zookit.launchers.ServerStatusMain "$ZOOCFG"
+  "$JAVA" -XX:-UsePerfData "${tool_flags[@]}" "${user_flags[@]}" "${properties[@]}" -cp "$classpath" io.zookit.launchers.ServerStatusMain "$ZOOCFG"
 }
 
 print_command() {
@@ -560,7 +601,7 @@ case "$verb" in
     status
     ;;
   version)
-    "$JAVA" --module-path "$ZOOLIBDIR" -m io.zookit.server/io.zookit.server.Main --version
+    "$JAVA" --module-path "$module_path" -m io.zookit.server/io.zookit.server.Main --version
     ;;
   print-cmd)
     echo "Using config: $ZOOCFG" >&2

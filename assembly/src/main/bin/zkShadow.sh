@@ -13,6 +13,9 @@
 # ZK_SERVER_HEAP is the heap in MB, and SHADOW_JVMFLAGS has further JVM options.
 # Exit codes: 0 success, 1 failure or a verdict other than READY, 2 invalid invocation.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 usage() {
   sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
 }

@@ -1,4 +1,8 @@
 #!/usr/bin/env bash
 # The znodes and sessions of one snapshot file as text: zkSnapShotToolkit.sh [-d | -json] FILE. Options, output and exit codes are those
 # of Apache ZooKeeper's script of this name. A server may run.
-exec "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkTool.sh" snapshot "$@"
+
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
+exec "$(dirname "$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")")/zkTool.sh" snapshot "$@"

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # Operates a running ensemble, and inspects stored data and configurations. See zkTool.sh --help and docs/reference/tools.md.
 
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+
 script="${BASH_SOURCE[0]}"
 while [ -L "$script" ]; do
   target="$(readlink "$script")"
@@ -11,8 +14,8 @@ while [ -L "$script" ]; do
 done
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 
-fits_heap=yes inherited_server_flags="${SERVER_JVMFLAGS:-}"
-. "$ZOOBINDIR/zkEnv.sh"
+fits_heap=yes config_anywhere=yes inherited_server_flags="${SERVER_JVMFLAGS:-}"
+. "$ZOOBINDIR/zkEnv.sh" || exit
 use_utf8
 
 if [ $# -eq 0 ]; then
@@ -29,6 +32,7 @@ done
 unread_environment=""
 [ "$1" = shadow ] || name_unread_environment "${configurations[@]}"
 java_command=("$JAVA")
+[ -z "$foreign_path" ] || java_command+=(--class-path "$foreign_path")
 # Java prints its warnings on standard output, which may carry a backup.
 [ "$1" != backup ] || java_command+=("-Xlog:all=off:stdout" "-Xlog:all=warning:stderr" "-XX:+DisplayVMOutputToStderr")
 if [ "$JAVA_FEATURE_VERSION" -ge 23 ]; then
@@ -88,7 +92,7 @@ fi
 [ ! -t 1 ] || user_flags+=("-Dzookit.screen=true")
 [ ! -t 2 ] || user_flags+=("-Dzookit.terminal=true")
 tool_flags=()
-modules=(--module-path "$ZOOLIBDIR" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl")
+modules=(--module-path "$module_path" --add-modules "ALL-DEFAULT,io.zookit.tls,io.zookit.sasl")
 [ "$JAVA_FEATURE_VERSION" -lt 22 ] || modules+=("--enable-native-access=io.zookit.kernel")
 main=("${modules[@]}" -m io.zookit.cli/io.zookit.cli.Main)
 # Returns whether the user's options set a class path, which use_class_path would replace, or refer to modules.
@@ -102,22 +106,22 @@ user_sets_paths() {
   return 1
 }
 use_class_path() {
-  local first_jars own_jars other_jars jar classpath
+  local first_jars zookit_jars other_jars jar classpath
   # zkArchive.sh builds this archive with the server's, for a heap that is small enough for compressed references.
   if [ -f "$ZOOKEEPER_PREFIX/tool-classes.jsa" ] && [ "$heap_megabytes" -lt 32000 ] && use_class_archive; then
     tool_flags+=("-XX:SharedArchiveFile=$ZOOKEEPER_PREFIX/tool-classes.jsa" "-Xlog:cds=off")
   fi
   # Java opens the jars in this order as it needs them, and all of them when it searches for a service. Those of other programs are left out.
-  first_jars="" own_jars="" other_jars=""
-  for jar in "$ZOOLIBDIR"/*.jar; do
+  first_jars="" zookit_jars="" other_jars=""
+  for jar in "${own_jars[@]}"; do
     case "${jar##*/}" in
       jline-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
       zookit-cli-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
-      zookit-*) own_jars+=":$jar" ;;
+      zookit-*) zookit_jars+=":$jar" ;;
       *) other_jars+=":$jar" ;;
     esac
   done
-  classpath="$first_jars$own_jars$other_jars"
+  classpath="$first_jars$zookit_jars$other_jars${foreign_path:+:$foreign_path}"
   main=(-cp "${classpath#:}" io.zookit.cli.Main)
 }
 case "$1" in

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.ConsoleLogin;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +82,8 @@ class ClusterScriptIT {
         try (Client client = Client.connect(connectString)) {
             client.zk().create("/kept", bytes("yes"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
+        assertPrintedCredentialsWork(started, port + 3 * SERVERS);
+
         String leader = leader(started);
         assertTrue(run(0, "kill", leader).contains("server " + leader + ": killed"));
         Waiting.until(() -> !leader(run(-1, "status")).isEmpty(), () -> "another server leads");
@@ -118,6 +122,20 @@ class ClusterScriptIT {
         assertTrue(run(2, "start", "now").contains("now is neither an option nor the number of a server"));
         assertTrue(run(2, "start", "--gateway-port", "70000").contains("needs a port number"));
         assertFalse(Files.exists(home()));
+    }
+
+    private void assertPrintedCredentialsWork(String printed, int adminPort) throws Exception {
+        Matcher login = Pattern.compile("(?s)as (\\w+) with the password (\\w+).*(export [^\n]*)")
+                .matcher(printed);
+        assertTrue(login.find(), printed);
+        String commands = login.group(3)
+                + "; zkCli.sh delete /kept; zkTool.sh undelete /kept --yes; zkTool.sh owner /kept; zkTool.sh session list; zkTool.sh top";
+        String path = Distribution.built().directory().resolve("bin") + ":" + System.getenv("PATH");
+        ToolRun.of(directory, Map.of("PATH", path), List.of("bash", "-ec", commands))
+                .expect(0);
+        assertTrue(new ConsoleLogin(adminPort, login.group(1) + ":" + login.group(2))
+                .get("diagnostics?view=sessions")
+                .contains("digest:super"));
     }
 
     private static String leader(String status) {

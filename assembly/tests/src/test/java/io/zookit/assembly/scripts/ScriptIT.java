@@ -12,6 +12,8 @@ import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -178,14 +180,18 @@ class ScriptIT {
     }
 
     @Test
-    void aServerWithARelativePathIsStoppedFromWhereItWasStarted() throws Exception {
+    void stopFailsIfARelativePidFileDoesNotIdentifyTheRunningServer() throws Exception {
         Path configuration = directory.resolve("relative.cfg");
-        Files.writeString(configuration, "dataDir=./data\nclientPort=1\n");
-        String printed = assertRun(0, "no zookeeper to stop", "stop", configuration.toString());
-        assertTrue(printed.contains("is relative to the working directory, " + directory.toRealPath()), printed);
-        printed = assertRun(
-                0, "no zookeeper to stop", "stop", configure(directory).toString());
-        assertFalse(printed.contains("working directory"), printed);
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Files.writeString(
+                    configuration, "dataDir=./data\nclientPortAddress=127.0.0.1\nclientPort=" + server.getLocalPort());
+            assertRun(
+                    1,
+                    "is relative to the working directory, " + directory.toRealPath(),
+                    "stop",
+                    configuration.toString());
+        }
+        assertRun(0, "no zookeeper to stop", "stop", configuration.toString());
     }
 
     @Test

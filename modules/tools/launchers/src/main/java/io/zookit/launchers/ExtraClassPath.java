@@ -23,18 +23,13 @@ final class ExtraClassPath extends URLClassLoader {
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             File file = new File(entry);
             try {
-                if (!isOfDistribution(file.getName())) {
+                if (!DistributionJars.isBundled(file.getName())) {
                     addURL(file.toURI().toURL());
                 }
             } catch (MalformedURLException impossible) {
                 throw new IllegalStateException(entry + " is not a file name", impossible);
             }
         }
-    }
-
-    static boolean isOfDistribution(String fileName) {
-        return fileName.matches(
-                "(zookit-|jline-|(disruptor|picocli|slf4j-api|logback-core|logback-classic)-[0-9]).*\\.jar");
     }
 
     void linkTo(ModuleLayer layer) {

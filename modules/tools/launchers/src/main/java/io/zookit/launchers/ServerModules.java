@@ -2,13 +2,10 @@ package io.zookit.launchers;
 
 import io.zookit.config.Config;
 import io.zookit.server.Main;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -72,23 +69,14 @@ public final class ServerModules {
     private static ModuleLayer modulesOf(Path lib, String module) {
         ModuleLayer boot = ModuleLayer.boot();
         // Service binding adds the logging implementation, which the server loads only as a service.
-        Configuration configuration =
-                boot.configuration().resolveAndBind(ModuleFinder.of(ownJars(lib)), ModuleFinder.of(), Set.of(module));
+        Configuration configuration = boot.configuration()
+                .resolveAndBind(ModuleFinder.of(DistributionJars.in(lib)), ModuleFinder.of(), Set.of(module));
         ExtraClassPath classPath = new ExtraClassPath(Config.processProperties().getOrDefault("java.class.path", ""));
         ModuleLayer layer = ModuleLayer.defineModulesWithOneLoader(configuration, List.of(boot), classPath)
                 .layer();
         classPath.linkTo(layer);
         Thread.currentThread().setContextClassLoader(classPath);
         return layer;
-    }
-
-    private static Path[] ownJars(Path lib) {
-        try (Stream<Path> files = Files.list(lib)) {
-            return files.filter(file -> ExtraClassPath.isOfDistribution(String.valueOf(file.getFileName())))
-                    .toArray(Path[]::new);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 
     private static String[] withPlugins(String[] arguments, Path lib) {
