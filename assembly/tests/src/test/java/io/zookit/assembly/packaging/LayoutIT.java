@@ -135,6 +135,8 @@ class LayoutIT {
         options.addAll(tuningOptions("zkEnv.sh"));
         // Java 25 warns about this option, and zkServer.cmd does not know the version.
         options.remove("-XX:PerfDataSamplingInterval=1000");
+        // zkServer.cmd does not start with a small heap.
+        options.remove("-XX:MinHeapSize=8m");
         // zkEnv.sh takes this value from a variable.
         options.add("-XX:ErgoHeapSizeLimit=1000m");
         Set<String> onWindows = tuningOptions("zkServer.cmd");

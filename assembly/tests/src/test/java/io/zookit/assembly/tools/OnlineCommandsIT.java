@@ -142,8 +142,8 @@ class OnlineCommandsIT {
     void theInstalledProductionConfigurationServesEveryCommand() throws Exception {
         shell(HOME + "/bin/zkSetup.sh ensemble localhost", Map.of()).expect(0);
         List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
-        List<String> lines = new ArrayList<>(List.of(
-                "secureClientPortAddress=localhost", "admin.enableServer=false", "consensus.zab.heartbeatTimeout=0"));
+        List<String> lines =
+                new ArrayList<>(List.of("secureClientPortAddress=localhost", "consensus.zab.heartbeatTimeout=0"));
         ports.forEach(port -> lines.add(
                 "server.%d=localhost:%d:%d;%d".formatted(ports.indexOf(port) + 1, Ports.free(), Ports.free(), port)));
         for (int id = 1; id <= 3; id++) {
@@ -161,7 +161,8 @@ class OnlineCommandsIT {
                     etc.resolve("zoo.cfg"),
                     Files.readString(etc.resolve("zoo.cfg"))
                                     .replaceAll("(?m)^server\\..*", "")
-                                    .replace("2281", ports.get(id - 1).toString())
+                                    .replace("=2281", "=" + ports.get(id - 1))
+                                    .replace("=8080", "=" + Ports.free())
                                     .replace("/etc/zookit", etc.toString())
                                     .replace("/var/lib/zookit", data)
                             + String.join("\n", lines));
