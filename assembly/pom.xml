@@ -18,6 +18,8 @@
         <!-- Selects one of plugins/*.list; mvn package -Ddistribution=mine uses plugins/mine.list. -->
         <distribution>standard</distribution>
         <distribution.directory>${project.build.directory}/zookit</distribution.directory>
+        <!-- The assembler's input: all parts, without plugins. -->
+        <base.directory>${project.build.directory}/base</base.directory>
     </properties>
 
     <dependencies>
@@ -321,6 +323,8 @@
                         <configuration>
                             <target>
                                 <delete dir="${distribution.directory}"/>
+                                <delete dir="${distribution.directory}.unfinished"/>
+                                <delete dir="${base.directory}"/>
                             </target>
                         </configuration>
                     </execution>
@@ -332,17 +336,17 @@
                         </goals>
                         <configuration>
                             <target>
-                                <copy todir="${distribution.directory}/bin">
+                                <copy todir="${base.directory}/bin">
                                     <fileset dir="src/main/bin" includes="*.sh,*.cmd"/>
                                 </copy>
-                                <replace dir="${distribution.directory}/bin" encoding="UTF-8" token="@JIT_OPTIONS@" value="${zookit.optimizingJit}"/>
-                                <fixcrlf srcdir="${distribution.directory}/bin" includes="*.cmd" eol="dos"/>
+                                <replace dir="${base.directory}/bin" encoding="UTF-8" token="@JIT_OPTIONS@" value="${zookit.optimizingJit}"/>
+                                <fixcrlf srcdir="${base.directory}/bin" includes="*.cmd" eol="dos"/>
                                 <!-- The entry points of container images. deploy/image/build.sh builds an image and is not shipped. -->
-                                <copy todir="${distribution.directory}/image">
+                                <copy todir="${base.directory}/image">
                                     <fileset dir="../deploy/image" includes="*.sh" excludes="build.sh"/>
                                 </copy>
-                                <chmod dir="${distribution.directory}" includes="bin/*.sh,image/*.sh" perm="0755"/>
-                                <copy todir="${distribution.directory}">
+                                <chmod dir="${base.directory}" includes="bin/*.sh,image/*.sh" perm="0755"/>
+                                <copy todir="${base.directory}">
                                     <fileset dir=".." includes="conf/logback.xml,conf/zoo_sample.cfg,conf/zoo_production.cfg,docs/**,LICENSE,NOTICE,README.md,SECURITY.md,ARCHITECTURE.md,CHANGELOG.md" excludes="docs/examples/target/**"/>
                                     <!-- The deployment files that the docs refer to. Image and package build scripts stay in the
                                          source tree. -->
@@ -350,86 +354,31 @@
                                 </copy>
                                 <!-- Pages of the source tree are not shipped, so a link to one becomes its path. -->
                                 <replaceregexp flags="g" encoding="UTF-8" match="\[([^\]]+)\]\((?:\.\./)*((?:modules|plugins|assembly|site)/[^)#]+|CONTRIBUTING\.md)[^)]*\)" replace="\1 (`\2` in the sources)">
-                                    <fileset dir="${distribution.directory}" includes="*.md,docs/**/*.md"/>
+                                    <fileset dir="${base.directory}" includes="*.md,docs/**/*.md"/>
                                 </replaceregexp>
                                 <!-- The tasks that rewrite a file leave it readable only by its owner. -->
-                                <chmod dir="${distribution.directory}" includes="*.md,docs/**/*.md,bin/*.cmd" perm="0644"/>
-                                <!-- A list that needs non-default plugins has a configuration file next to it, such as minimal.cfg. -->
-                                <concat destfile="${distribution.directory}/conf/zoo_sample.cfg" append="true" fixlastline="true">
+                                <chmod dir="${base.directory}" includes="*.md,docs/**/*.md,bin/*.cmd" perm="0644"/>
+                                <!-- A list may have settings in a file beside it, such as mine.cfg. -->
+                                <concat destfile="${base.directory}/conf/zoo_sample.cfg" append="true" fixlastline="true">
                                     <fileset dir="plugins" includes="${distribution}.cfg"/>
                                 </concat>
-                                <!-- Converts each line of the list, such as auth-digest, to a pattern for that plugin's jars.
-                                     zkAssemble.sh is not used, because the build must not need bash. -->
-                                <copy file="plugins/${distribution}.list" tofile="${project.build.directory}/plugin-jars" overwrite="true">
-                                    <filterchain>
-                                        <tokenfilter>
-                                            <replaceregex pattern="#.*|^\s*-.*" replace="" flags="g"/>
-                                            <trim/>
-                                            <ignoreblank/>
-                                            <replaceregex pattern="$" replace="/target/plugin/*.jar"/>
-                                        </tokenfilter>
-                                    </filterchain>
+                                <copy file="src/main/optional-parts.txt" todir="${base.directory}"/>
+                                <copy todir="${base.directory}/lists">
+                                    <fileset dir="plugins" includes="standard.list,classic.list,minimal.list"/>
                                 </copy>
-                                <copy todir="${distribution.directory}/plugins">
-                                    <fileset dir="../plugins" includesfile="${project.build.directory}/plugin-jars"/>
-                                    <regexpmapper from="^([^/]+)/target/plugin/(.*)$" to="\1/\2" handledirsep="yes"/>
-                                </copy>
-                                <!-- A line such as -history omits the files that optional-parts.txt gives for it. The first two
-                                     properties are alternatives of a regular expression, such as -history|-docs. -->
-                                <copy file="src/main/optional-parts.txt" todir="${distribution.directory}"/>
-                                <loadfile property="parts.valid" srcFile="src/main/optional-parts.txt">
-                                    <filterchain>
-                                        <tokenfilter>
-                                            <containsregex pattern="^(-\S+).*" replace="\1"/>
-                                            <uniqfilter/>
-                                        </tokenfilter>
-                                        <replaceregex pattern="\s+(?=-)" replace="|" flags="g" byline="false"/>
-                                        <striplinebreaks/>
-                                    </filterchain>
-                                </loadfile>
-                                <loadfile property="parts.omitted" srcFile="plugins/${distribution}.list">
-                                    <filterchain>
-                                        <tokenfilter delimOutput="|">
-                                            <containsregex pattern="^\s*(-[^#]*?)\s*(#.*)?$" replace="\1"/>
-                                        </tokenfilter>
-                                    </filterchain>
-                                </loadfile>
-                                <property name="parts.omitted" value=""/>
-                                <fail message="assembly/plugins/${distribution}.list omits ${parts.omitted}, but the optional parts are ${parts.valid}: correct the list.">
-                                    <condition>
-                                        <not>
-                                            <matches string="${parts.omitted}" pattern="^((${parts.valid})(\||$))*$"/>
-                                        </not>
-                                    </condition>
-                                </fail>
-                                <copy file="src/main/optional-parts.txt" tofile="${project.build.directory}/omitted-files" overwrite="true">
-                                    <filterchain>
-                                        <tokenfilter>
-                                            <containsregex pattern="^(?:${parts.omitted}) +(.*)" replace="\1"/>
-                                            <replacestring from=" " to="${line.separator}"/>
-                                        </tokenfilter>
-                                    </filterchain>
-                                </copy>
-                                <!-- Without any pattern, a fileset would include every file. -->
-                                <delete includeEmptyDirs="true">
-                                    <fileset dir="${distribution.directory}" includes="none" includesfile="${project.build.directory}/omitted-files"/>
-                                </delete>
-                                <resourcecount property="plugins.listed">
-                                    <tokens>
-                                        <file file="${project.build.directory}/plugin-jars"/>
-                                        <linetokenizer/>
-                                    </tokens>
-                                </resourcecount>
-                                <resourcecount property="plugins.copied">
-                                    <dirset dir="${distribution.directory}/plugins" includes="*"/>
-                                </resourcecount>
-                                <fail message="assembly/plugins/${distribution}.list names ${plugins.listed} plugins, but only ${plugins.copied} of them are built under plugins/*/target/plugin: correct the list, or build the missing ones.">
-                                    <condition>
-                                        <not>
-                                            <equals arg1="${plugins.listed}" arg2="${plugins.copied}"/>
-                                        </not>
-                                    </condition>
-                                </fail>
+                                <java module="io.zookit.cli" classname="io.zookit.cli.assembly.Main" modulepath="${base.directory}/lib" fork="true" failonerror="true">
+                                    <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                                    <jvmarg value="--add-modules=ALL-DEFAULT,io.zookit.tls,io.zookit.sasl"/>
+                                    <jvmarg value="--enable-native-access=io.zookit.kernel"/>
+                                    <sysproperty key="slf4j.provider" value="org.slf4j.helpers.NOP_FallbackServiceProvider"/>
+                                    <sysproperty key="slf4j.internal.verbosity" value="ERROR"/>
+                                    <arg value="--home=${base.directory}"/>
+                                    <arg value="--home-config=${base.directory}/conf"/>
+                                    <arg value="--plugin-projects=${project.basedir}/../plugins"/>
+                                    <arg file="plugins/${distribution}.list"/>
+                                    <arg file="${distribution.directory}"/>
+                                </java>
+                                <delete dir="${base.directory}"/>
                                 <!-- The CDS archive speeds up startup. It is valid only for this machine and path, so the archives
                                      below omit it. -->
                                 <exec executable="bash" failonerror="false" failifexecutionfails="false">
@@ -456,7 +405,7 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <outputDirectory>${distribution.directory}/lib</outputDirectory>
+                            <outputDirectory>${base.directory}/lib</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>

@@ -20,6 +20,8 @@ module io.zookit.cli {
     // picocli sets the fields of the commands.
     opens io.zookit.cli to
             info.picocli;
+    opens io.zookit.cli.assembly to
+            info.picocli;
     opens io.zookit.cli.backup to
             info.picocli;
     opens io.zookit.cli.common to

@@ -36,13 +36,16 @@ class AssembleIT {
             "session-buckets",
             "-terminal");
 
+    private static final List<String> MINIMAL_SELECTION =
+            List.of("plugin.transport=selector", "plugin.storage=memory", "plugin.auth=world");
+
     @TempDir
     Path directory = Path.of("");
 
     @Test
     void theMinimalListMakesADistributionThatStarts() throws Exception {
-        Path lists = Maven.source().resolve("assembly/plugins");
-        List<String> settings = Files.readAllLines(lists.resolve("minimal.cfg"));
+        Path lists = Distribution.built().directory().resolve("lists");
+        List<String> settings = MINIMAL_SELECTION;
         Path selector = directory.resolve("own/transport-selector");
         Distribution.copy(Maven.optionalPlugin("transport-selector"), selector);
         // Under the name of a plugin of ours, but from outside: what a user names comes before what we have.
@@ -160,8 +163,8 @@ class AssembleIT {
                 }
             }
         }
-        Path lists = Maven.source().resolve("assembly/plugins");
-        String[] settings = Files.readAllLines(lists.resolve("minimal.cfg")).toArray(String[]::new);
+        Path lists = Distribution.built().directory().resolve("lists");
+        String[] settings = MINIMAL_SELECTION.toArray(String[]::new);
         Server.writeConfiguration(directory.resolve("conf"), 2181, settings);
 
         ToolRun.of(
@@ -217,6 +220,64 @@ class AssembleIT {
             assertTrue(
                     Files.exists(directory.resolve("made/conf").resolve(standard.getFileName())), standard::toString);
         }
+    }
+
+    @Test
+    void withoutAConfigurationTheListSelectsItsPlugins() throws Exception {
+        Distribution.copy(Maven.optionalPlugin("transport-selector"), directory.resolve("project/target/plugin"));
+        Files.write(
+                directory.resolve("my.list"),
+                List.of(
+                        "transport-selector",
+                        "consensus-single",
+                        "storage-files",
+                        "storage-encrypted",
+                        "auth-world",
+                        "auth-x509",
+                        "auth-jwt",
+                        "session-buckets",
+                        "-docs"));
+        ToolRun.of(
+                        directory,
+                        Map.of(),
+                        List.of(
+                                Distribution.built().directory() + "/bin/zkAssemble.sh",
+                                "my.list",
+                                "made/",
+                                "project/target/plugin",
+                                Maven.source().resolve("plugins/auth-jwt").toString(),
+                                Maven.optionalPlugin("storage-encrypted").toString()))
+                .expect(0, "auth-jwt is included, but not in use", "storage-encrypted is included, but not in use");
+        assertEquals(
+                List.of("plugin.auth=world", "plugin.storage=files", "plugin.transport=selector"), selection("made"));
+        assertTrue(Files.readString(directory.resolve("made/NOTICE")).contains("Connect2id"));
+
+        Files.write(
+                directory.resolve("my.list"),
+                List.of(
+                        "transport-selector",
+                        "consensus-single",
+                        "storage-mapdb",
+                        "auth-world",
+                        "session-buckets",
+                        "-docs"));
+        ToolRun.of(
+                        directory,
+                        Map.of(),
+                        List.of(
+                                directory + "/made/bin/zkAssemble.sh",
+                                "my.list",
+                                "second",
+                                Distribution.built().plugins() + "/storage-mapdb"))
+                .expect(0);
+        assertEquals(List.of("plugin.auth=world", "plugin.transport=selector"), selection("second"));
+    }
+
+    private List<String> selection(String distribution) throws Exception {
+        return Files.readAllLines(directory.resolve(distribution).resolve("conf/zoo_sample.cfg")).stream()
+                .filter(line -> line.startsWith("plugin."))
+                .sorted()
+                .toList();
     }
 
     private void assertRefused(List<String> lines, String... parts) throws Exception {

@@ -113,6 +113,13 @@ public final class PluginDefaults {
         return implied;
     }
 
+    /** Returns whether a key other than {@code plugin.<kind>} can imply a plugin. */
+    public static boolean canBeImplied(String kind, String id) {
+        return (kind.equals("auth") && AUTH_CLASSES.containsValue(id))
+                || RULES.stream()
+                        .anyMatch(rule -> rule.kind().equals(kind) && rule.id().equals(id));
+    }
+
     private static boolean applies(Rule rule, Config config) {
         ConfigEntry entry = config.entry(rule.key()).orElse(null);
         return switch (rule.when()) {

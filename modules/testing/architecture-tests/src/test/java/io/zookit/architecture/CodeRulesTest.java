@@ -43,6 +43,7 @@ class CodeRulesTest {
             "io.zookit.server.Main",
             "io.zookit.server.FoldersMain",
             "io.zookit.cli.Main",
+            "io.zookit.cli.assembly.Main",
             "io.zookit.gateway.Main",
             "io.zookit.takeover.Main",
             "io.zookit.shell.Main",

@@ -1,7 +1,5 @@
 package io.zookit.maven;
 
-import io.zookit.maven.PluginList.Entry;
-import io.zookit.maven.PluginList.WrongListException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +41,8 @@ public final class AssembleMojo extends AbstractMojo {
     private @Nullable File list;
 
     /**
-     * An optional directory that is copied over the standard conf directory. It needs a zoo.cfg if the listed plugins
-     * must be selected there.
+     * An optional directory that is copied over the standard conf directory. A zoo.cfg in it must select the
+     * listed plugins.
      */
     @Parameter(property = "zookit.config", defaultValue = "${project.basedir}/conf", required = true)
     private @Nullable File config;
@@ -101,7 +99,7 @@ public final class AssembleMojo extends AbstractMojo {
         Directories.delete(target.resolve("zookit"));
         Directories.delete(target.resolve(given(name)));
         Path kit = unpackedKit(libraries, target.resolve("zookit/kit"));
-        List<Path> own = ownPlugins(libraries, names, target.resolve("zookit/plugins"));
+        List<Path> own = ownPlugins(libraries, kit, names, target.resolve("zookit/plugins"));
         getLog().info(assembled(kit, names, target.resolve(given(name)), own));
         attachArchives(owner, target);
     }
@@ -124,29 +122,26 @@ public final class AssembleMojo extends AbstractMojo {
         }
     }
 
-    private List<Path> ownPlugins(Libraries libraries, Path names, Path directory)
-            throws MojoFailureException, IOException {
+    private List<Path> ownPlugins(Libraries libraries, Path kit, Path names, Path directory)
+            throws MojoFailureException, IOException, InterruptedException {
         List<Path> directories = new ArrayList<>();
-        try {
-            for (Entry entry :
-                    PluginList.read(Files.readAllLines(names), given(plugin).getVersion())) {
-                Path own = directory.resolve(entry.line() + "/" + entry.name());
-                copyPlugin(libraries, names, entry, own);
-                directories.add(own);
-            }
-        } catch (WrongListException wrong) {
-            throw new MojoFailureException(names + ":" + wrong.getMessage(), wrong);
+        String listed = runAssembler(
+                kit, kit, List.of("--print-artifacts", given(plugin).getVersion(), names.toString(), given(name)));
+        for (ListedArtifact entry : ListedArtifact.parse(listed)) {
+            Path own = directory.resolve(entry.name());
+            copyPlugin(libraries, names, entry, own);
+            directories.add(own);
         }
         return directories;
     }
 
-    private static void copyPlugin(Libraries libraries, Path names, Entry entry, Path directory)
+    private static void copyPlugin(Libraries libraries, Path names, ListedArtifact entry, Path directory)
             throws MojoFailureException, IOException {
         try {
             libraries.copyPlugin(entry, directory);
         } catch (DependencyResolutionException e) {
             throw new MojoFailureException(
-                    names + ":" + entry.line() + ": " + entry
+                    names + ":" + entry.line() + ": " + entry.coordinates()
                             + " or one of its dependencies was not found in any repository: " + e.getMessage(),
                     e);
         }
@@ -154,8 +149,7 @@ public final class AssembleMojo extends AbstractMojo {
 
     private String assembled(Path kit, Path names, Path made, List<Path> own)
             throws MojoFailureException, IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of("bash", kit.resolve("bin/zkAssemble.sh").toString()));
+        List<String> command = new ArrayList<>();
         if (given(config).isDirectory()) {
             command.addAll(List.of("--config", given(config).toString()));
         }
@@ -164,7 +158,15 @@ public final class AssembleMojo extends AbstractMojo {
         }
         command.addAll(List.of(names.toString(), made.toString()));
         own.forEach(directory -> command.add(directory.toString()));
-        ProcessResult script = ProcessResult.run(given(made.getParent()), command);
+        return runAssembler(kit, given(made.getParent()), command);
+    }
+
+    private static String runAssembler(Path kit, Path directory, List<String> arguments)
+            throws MojoFailureException, IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("bash", kit.resolve("bin/zkAssemble.sh").toString()));
+        command.addAll(arguments);
+        ProcessResult script = ProcessResult.run(directory, command);
         if (script.exitCode() != 0) {
             throw new MojoFailureException(script.output());
         }

@@ -1,6 +1,5 @@
 package io.zookit.maven;
 
-import io.zookit.maven.PluginList.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +38,8 @@ record Libraries(RepositorySystem system, RepositorySystemSession session, List<
      *
      * @param directory created if it does not exist
      */
-    void copyPlugin(Entry plugin, Path directory) throws DependencyResolutionException, IOException {
-        Artifact jar = new DefaultArtifact(plugin.group(), plugin.artifact(), "jar", plugin.version());
+    void copyPlugin(ListedArtifact plugin, Path directory) throws DependencyResolutionException, IOException {
+        Artifact jar = new DefaultArtifact(plugin.coordinates());
         CollectRequest wanted = new CollectRequest(new Dependency(jar, "runtime"), repositories);
         Files.createDirectories(directory);
         for (ArtifactResult result : system.resolveDependencies(session, new DependencyRequest(wanted, null))

@@ -1,12 +1,9 @@
 package io.zookit.cli.config;
 
 import io.zookit.cli.common.ToolCommand;
-import io.zookit.config.Config;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.kernel.PluginSource;
-import io.zookit.kernel.Plugins;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,11 +37,6 @@ public final class PluginCommand extends ToolCommand {
         return context().pluginSource() instanceof PluginSource.Directories directories
                 ? Optional.of(directories.root())
                 : Optional.empty();
-    }
-
-    /** Lists the plugins in the subdirectories of a directory. This runs code of each plugin. */
-    static List<InstalledPlugin> installedIn(Path root) {
-        return Plugins.list(Config.builder().build(), PluginSource.directories(root));
     }
 
     static String describe(InstalledPlugin plugin) {

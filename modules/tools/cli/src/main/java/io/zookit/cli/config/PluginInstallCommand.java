@@ -2,6 +2,7 @@ package io.zookit.cli.config;
 
 import io.zookit.cli.common.Console;
 import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.PluginFiles;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.kernel.PackagingCheck;
@@ -9,12 +10,10 @@ import io.zookit.spi.PluginKind;
 import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -42,11 +41,9 @@ final class PluginInstallCommand extends ToolCommand {
     public Integer call() throws IOException {
         PrintWriter out = out();
         Path root = Console.require(group).root();
-        Path built = directory.resolve("target").resolve("plugin");
-        Path source = Files.isDirectory(built) ? built : directory;
-        if (!holdsJars(source)) {
-            out.println(directory
-                    + " contains no built plugin: build it first (mvn verify), or specify the directory with its jars");
+        Path source = PluginFiles.find(directory).orElse(null);
+        if (source == null) {
+            out.println(PluginFiles.notBuilt(directory));
             out.flush();
             return ExitCodes.INVALID;
         }
@@ -61,28 +58,19 @@ final class PluginInstallCommand extends ToolCommand {
             }
             install(source, work.resolve("plugins"), root, out);
         } finally {
-            deleteWork(work, out);
+            PluginFiles.deleteLoaded(work, out);
         }
         out.flush();
         return ExitCodes.NORMAL;
     }
 
-    private static boolean holdsJars(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(directory, "*.jar")) {
-            return jars.iterator().hasNext();
-        }
-    }
-
     private static void install(Path source, Path alone, Path root, PrintWriter out) throws IOException {
-        copy(source, alone.resolve("new"));
-        List<InstalledPlugin> plugins = PluginCommand.installedIn(alone);
+        PluginFiles.copy(source, alone.resolve("new"));
+        List<InstalledPlugin> plugins = PluginFiles.installedIn(alone);
         InstalledPlugin first = plugins.get(0);
-        String name = first.kind().word() + "-" + first.id();
+        String name = PluginFiles.name(first);
         TreeSet<Path> older = new TreeSet<>();
-        for (InstalledPlugin installed : PluginCommand.installedIn(inspectable(root, alone))) {
+        for (InstalledPlugin installed : PluginFiles.installedIn(inspectable(root, alone))) {
             if (plugins.stream().anyMatch(plugin -> replaces(plugin, installed))) {
                 older.add(root.resolve(Path.of(installed.place()).getFileName()));
                 out.println("replaced " + PluginCommand.describe(installed) + " in " + installed.place());
@@ -96,7 +84,7 @@ final class PluginInstallCommand extends ToolCommand {
         // incomplete directory.
         Path arriving = root.resolve("." + name + ".new");
         Directories.delete(arriving);
-        copy(source, arriving);
+        PluginFiles.copy(source, Files.createDirectories(arriving));
         for (Path old : older) {
             Path leaving = root.resolve("." + old.getFileName() + ".old");
             Directories.delete(leaving);
@@ -126,40 +114,11 @@ final class PluginInstallCommand extends ToolCommand {
      * directory, because loaded jars stay open and Windows cannot rename a directory with open files.
      */
     private static Path inspectable(Path root, Path alone) throws IOException {
-        if (isPosix(root) || !Files.isDirectory(root)) {
+        if (PluginFiles.isPosix(root) || !Files.isDirectory(root)) {
             return root;
         }
         Path copy = Files.createDirectory(alone.resolveSibling("installed")).resolve("plugins");
-        copy(root, copy);
+        PluginFiles.copy(root, copy);
         return copy;
-    }
-
-    private static void deleteWork(Path work, PrintWriter out) throws IOException {
-        try {
-            Directories.delete(work);
-        } catch (IOException inUse) {
-            if (isPosix(work)) {
-                throw inUse;
-            }
-            out.println("note: Windows cannot delete loaded jars, so the temporary directory " + work + " remains");
-            out.flush();
-        }
-    }
-
-    private static boolean isPosix(Path path) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
-    }
-
-    private static void copy(Path source, Path target) throws IOException {
-        try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.toList()) {
-                Path copy = target.resolve(source.relativize(file).toString());
-                if (Files.isDirectory(file)) {
-                    Files.createDirectories(copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-            }
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.cli.config;
 
 import io.zookit.cli.common.Console;
 import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.PluginFiles;
 import io.zookit.cli.common.ToolCommand;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class PluginListCommand extends ToolCommand {
     @Override
     public Integer call() {
         PrintWriter out = out();
-        PluginCommand.installedIn(Console.require(group).root())
+        PluginFiles.installedIn(Console.require(group).root())
                 .forEach(plugin -> out.println(PluginCommand.describe(plugin) + " in " + plugin.place()));
         out.flush();
         return ExitCodes.NORMAL;

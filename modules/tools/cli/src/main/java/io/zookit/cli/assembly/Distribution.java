@@ -1,0 +1,89 @@
+package io.zookit.cli.assembly;
+
+import io.zookit.cli.common.PluginFiles;
+import io.zookit.storage.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A distribution that is being assembled.
+ *
+ * @param directory an absolute path
+ */
+record Distribution(Path directory) {
+    static final String SAMPLE = "zoo_sample.cfg";
+
+    /** Whatever else an installation has, such as data and logs, is not copied. */
+    private static final List<String> CONTENT = List.of(
+            "bin",
+            "lib",
+            "conf/logback.xml",
+            "conf/" + SAMPLE,
+            "conf/zoo_production.cfg",
+            "docs",
+            "deploy",
+            "image",
+            "lists",
+            OptionalParts.FILE,
+            "LICENSE",
+            "NOTICE",
+            "README.md",
+            "SECURITY.md",
+            "ARCHITECTURE.md",
+            "CHANGELOG.md");
+
+    void copy(Path home, Path plugins, Path config) throws IOException {
+        for (String part : CONTENT) {
+            if (Files.exists(home.resolve(part))) {
+                PluginFiles.copy(home.resolve(part), directory.resolve(part));
+            }
+        }
+        PluginFiles.copy(plugins, directory.resolve("plugins"));
+        PluginFiles.copy(config, directory.resolve("conf"));
+    }
+
+    Path sample() {
+        return directory.resolve("conf").resolve(SAMPLE);
+    }
+
+    /** Returns the file that a server uses by default. */
+    Path configuration() {
+        Path own = sample().resolveSibling("zoo.cfg");
+        return Files.exists(own) ? own : sample();
+    }
+
+    List<Path> jars() throws IOException {
+        List<Path> jars = new ArrayList<>(PluginFiles.jars(directory.resolve("lib")));
+        for (Path plugin : Directories.list(directory.resolve("plugins"))) {
+            jars.addAll(PluginFiles.jars(plugin));
+        }
+        return jars;
+    }
+
+    /** Runs {@code check-config} with this distribution's own modules, runtime and environment files. */
+    boolean wouldStart() throws IOException, InterruptedException {
+        ProcessBuilder check = new ProcessBuilder(
+                "bash",
+                directory.resolve("bin/zkTool.sh").toString(),
+                "check-config",
+                "--config-only",
+                configuration().toString());
+        Map.of("ZOOCFGDIR", "conf", "ZOOLIBDIR", "lib", "ZOOPLUGINDIR", "plugins")
+                .forEach((variable, name) -> check.environment()
+                        .put(variable, directory.resolve(name).toString()));
+        return check.inheritIO().start().waitFor() == 0;
+    }
+
+    /** Writes the archives beside the directory. */
+    void archive(Programs programs) throws IOException, InterruptedException {
+        String name = String.valueOf(directory.getFileName());
+        programs.run(directory.resolveSibling(""), List.of("tar", "-czf", "./" + name + ".tar.gz", "--", name));
+        if (programs.find("zip").isPresent()) {
+            programs.run(directory.resolveSibling(""), List.of("zip", "-qr", "./" + name + ".zip", "./" + name));
+        }
+    }
+}

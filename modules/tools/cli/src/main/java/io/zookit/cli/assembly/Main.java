@@ -1,0 +1,168 @@
+package io.zookit.cli.assembly;
+
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.PluginFiles;
+import io.zookit.cli.common.ToolCommand;
+import io.zookit.kernel.InstalledPlugin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The entry point of {@code bin/zkAssemble.sh}, which has the help text. */
+@Command(name = "zkAssemble.sh")
+public final class Main extends ToolCommand {
+    /** The distribution to start from. */
+    @Option(names = "--home", required = true)
+    private Path home = Path.of("");
+
+    /** Its configuration directory. */
+    @Option(names = "--home-config", required = true)
+    private Path homeConfig = Path.of("");
+
+    @Option(names = "--config", paramLabel = "DIR")
+    private @Nullable Path config;
+
+    @Option(names = "--runtime")
+    private boolean withRuntime;
+
+    /** For the Maven plugin: only prints {@code artifact LINE NAME COORDINATES} for each plugin that it must resolve. */
+    @Option(names = "--print-artifacts", paramLabel = "ZOOKIT_VERSION")
+    private @Nullable String zookitVersion;
+
+    /** For the source build, which must not need Bash or tar: takes the plugins from its projects, and runs no other program. */
+    @Option(names = "--plugin-projects")
+    private @Nullable Path projects;
+
+    @Parameters(index = "0", paramLabel = "LIST")
+    private Path listFile = Path.of("");
+
+    @Parameters(index = "1", paramLabel = "TARGET")
+    private Path target = Path.of("");
+
+    @Parameters(index = "2..*", paramLabel = "PLUGIN")
+    private List<Path> given = new ArrayList<>();
+
+    private final Programs programs = new Programs(System.getenv());
+
+    private Main() {}
+
+    /** Assembles a distribution, and exits. */
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new Main())
+                .setExpandAtFiles(false)
+                .setOverwrittenOptionsAllowed(true)
+                .setParameterExceptionHandler((invalid, arguments) -> {
+                    System.err.println(invalid.getMessage()
+                            + "\nUsage: zkAssemble.sh [--config DIR] [--runtime] LIST TARGET [PLUGIN...]");
+                    return ExitCodes.INVALID;
+                })
+                .setExecutionExceptionHandler((failure, command, parsed) -> {
+                    boolean invalid = failure instanceof InvalidAssemblyException;
+                    System.err.println(invalid ? failure.getMessage() : "Cannot assemble the distribution: " + failure);
+                    return invalid ? ExitCodes.INVALID : ExitCodes.FINDINGS;
+                })
+                .execute(args));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        OptionalParts parts = new OptionalParts(home);
+        PluginList list = PluginList.read(listFile, parts.names());
+        if (zookitVersion != null) {
+            for (PluginList.Entry entry : list.plugins()) {
+                entry.artifact(zookitVersion).ifPresent(artifact -> out().println(
+                                "artifact " + entry.line() + " " + entry.name() + " " + artifact));
+            }
+            return ExitCodes.NORMAL;
+        }
+        if (!Files.isDirectory(configDirectory())) {
+            throw new InvalidAssemblyException("--config " + configDirectory() + ": expected a directory");
+        }
+        parts.requireKept(list, this::warn);
+        try (Staging staging = new Staging(target, out())) {
+            Runtime.getRuntime().addShutdownHook(new Thread(staging::close, "cleanup"));
+            assemble(list, parts, staging);
+            staging.publish();
+        }
+        out().println(target
+                + (projects == null ? " and " + target + ".tar.gz: " : ": ")
+                + String.join(" ", list.names()));
+        return ExitCodes.NORMAL;
+    }
+
+    private Path configDirectory() {
+        return config == null ? homeConfig : config;
+    }
+
+    private void assemble(PluginList list, OptionalParts parts, Staging staging)
+            throws IOException, InterruptedException {
+        Path plugins = collectPlugins(list, staging.temporary());
+        Distribution result = new Distribution(staging.create());
+        if (result.directory().toRealPath().startsWith(configDirectory().toRealPath())) {
+            throw new InvalidAssemblyException(
+                    target + " is inside the configuration directory: specify another target");
+        }
+        result.copy(home, plugins, configDirectory());
+        configure(result, new ImpliedConfiguration(plugins));
+        // The check needs the tools.
+        parts.delete(
+                list.omitted().stream().filter(part -> !part.equals("-tools")).toList(), result.directory());
+        if (withRuntime) {
+            JavaRuntime.find(programs).build(result.jars(), result.directory().resolve("runtime"), staging.temporary());
+        }
+        if (projects == null && !result.wouldStart()) {
+            throw new InvalidAssemblyException(listFile + " and "
+                    + configDirectory().resolve(result.configuration().getFileName())
+                    + " do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR");
+        }
+        parts.delete(list.omitted(), result.directory());
+        // The release's NOTICE also covers the optional plugins, which are unpacked into its directory.
+        if (projects == null || !listFile.endsWith("standard.list")) {
+            Notice.update(result.directory(), result.jars());
+        }
+        if (projects == null) {
+            result.archive(programs);
+        }
+    }
+
+    private Path collectPlugins(PluginList list, Path temporary) throws IOException {
+        List<Path> roots = projects == null
+                ? List.of(home.resolve("plugins"), home.resolve("optional-plugins"))
+                : List.of(projects);
+        Path plugins = temporary.resolve("plugins");
+        for (Map.Entry<String, Path> plugin :
+                new PluginLocator(given, roots).locate(list, temporary).entrySet()) {
+            PluginFiles.copy(plugin.getValue(), plugins.resolve(plugin.getKey()));
+        }
+        return plugins;
+    }
+
+    /** Leaves the files of {@code --config} unchanged. */
+    private void configure(Distribution result, ImpliedConfiguration implied) throws IOException {
+        for (Path file : new TreeSet<>(List.of(result.sample(), result.configuration()))) {
+            if (Files.exists(file) && (config == null || Files.notExists(config.resolve(file.getFileName())))) {
+                if (file.equals(result.sample())) {
+                    ImpliedConfiguration.removeFrom(file);
+                }
+                implied.addTo(file).forEach(line -> out().println("added to conf/" + file.getFileName() + ": " + line));
+            }
+        }
+        for (InstalledPlugin plugin : implied.unused(result.configuration())) {
+            warn(PluginFiles.name(plugin)
+                    + " is included, but not in use: select it in zoo.cfg, and add the settings that it needs");
+        }
+    }
+
+    private void warn(String text) {
+        err().println("warning: " + text);
+    }
+}

@@ -1,0 +1,81 @@
+package io.zookit.cli.assembly;
+
+import io.zookit.storage.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The files that each optional part of a distribution consists of. */
+final class OptionalParts {
+    static final String FILE = "optional-parts.txt";
+
+    private final Path home;
+    private final List<Row> rows = new ArrayList<>();
+
+    /** A distribution that lacks the first pattern of a row lacks the part. */
+    private record Row(String part, List<String> patterns) {}
+
+    /** Reads the table of a distribution. */
+    OptionalParts(Path home) throws IOException {
+        this.home = home;
+        for (String line : Files.readAllLines(home.resolve(FILE))) {
+            if (line.startsWith("-")) {
+                List<String> words = List.of(line.strip().split("\\s+", -1));
+                rows.add(new Row(words.get(0), words.subList(1, words.size())));
+            }
+        }
+    }
+
+    Set<String> names() {
+        return rows.stream().map(Row::part).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private List<String> patterns(Collection<String> parts) {
+        return rows.stream()
+                .filter(row -> parts.contains(row.part()))
+                .flatMap(row -> row.patterns().stream())
+                .toList();
+    }
+
+    /** Checks that the distribution has what a list keeps. An installation may have been stripped of files that no program needs. */
+    void requireKept(PluginList list, Consumer<String> warnings) throws IOException {
+        for (Row row : rows) {
+            String first = row.patterns().get(0);
+            if (!patterns(list.omitted()).contains(first)
+                    && matches(home, first).isEmpty()) {
+                String lack = home + " lacks " + first + ", which " + list.file() + " does not omit: add the line "
+                        + row.part() + ", or assemble from the standard distribution";
+                if (first.startsWith("lib/")) {
+                    throw new InvalidAssemblyException(lack);
+                }
+                warnings.accept(lack);
+            }
+        }
+    }
+
+    void delete(Collection<String> parts, Path distribution) throws IOException {
+        for (String pattern : patterns(parts)) {
+            for (Path file : matches(distribution, pattern)) {
+                Directories.delete(file);
+            }
+        }
+    }
+
+    /** Only the last name of a pattern may have wildcards. */
+    private static List<Path> matches(Path root, String pattern) throws IOException {
+        String path = pattern.replaceFirst("/$", "");
+        int start = path.lastIndexOf('/') + 1;
+        PathMatcher name = root.getFileSystem().getPathMatcher("glob:" + path.substring(start));
+        return Directories.list(root.resolve(path.substring(0, start))).stream()
+                .filter(file -> name.matches(file.getFileName()))
+                .toList();
+    }
+}
