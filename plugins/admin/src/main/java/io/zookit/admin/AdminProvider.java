@@ -49,6 +49,11 @@ public final class AdminProvider implements ManagementProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public ManagementPlugin create(PluginContext context) {
         Settings settings = context.settings();
         String path = settings.text("path").orElse("/");

@@ -36,6 +36,11 @@ public final class ConsoleProvider implements ManagementProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return !name.equals("users");
+    }
+
+    @Override
     public ManagementPlugin create(PluginContext context) {
         Settings settings = context.settings();
         return new Console(

@@ -36,6 +36,11 @@ public final class JmxProvider implements MetricsExporterProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public MetricsExporter create(PluginContext context) {
         return new JmxBeans(
                 context.settings().flag("enabled"),

@@ -28,6 +28,16 @@ public interface PluginProvider<T> {
     }
 
     /**
+     * Returns whether the value of a setting may appear in messages, in the log, and on the admin port, which needs no
+     * credentials. By default the server masks it, unless it has a standard key as an alias.
+     *
+     * @param name the name of one of the {@link #settings}
+     */
+    default boolean isPublicSetting(String name) {
+        return false;
+    }
+
+    /**
      * Creates the plugin.
      *
      * @param context the plugin's environment, valid for the plugin's lifetime

@@ -1,6 +1,7 @@
 package io.zookit.config;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * A configuration key with its value and origin.
@@ -11,12 +12,19 @@ import java.util.Locale;
  */
 public record ConfigEntry(String key, String value, Origin origin) {
     private static final String HIDDEN = "***";
-    /** The prefix of a key that is set as a system property. */
-    private static final String PREFIX = "zookeeper.";
 
-    /** Formats this entry for a message, such as {@code zoo.cfg:14 plugin.storage=rocks}. A secret value is masked. */
+    /** A password inside another value, such as a database URL. */
+    private static final Pattern EMBEDDED_CREDENTIALS =
+            Pattern.compile("(?i)(password|pwd|secret|token)=|://[^/@:]*:[^/@]*@");
+
+    /** Formats this entry for a message, such as {@code zoo.cfg:14 plugin.storage=rocks}, with its {@link #shownValue()}. */
     public String shown() {
-        String value = shownValue();
+        return shown(false);
+    }
+
+    /** Like {@link #shown()}, with the value of {@link #shownValue(boolean)}. */
+    public String shown(boolean declaredPublic) {
+        String value = shownValue(declaredPublic);
         if (origin instanceof Origin.FileLine at) {
             return at.file() + ":" + at.line() + " " + key + "=" + value;
         }
@@ -30,11 +38,20 @@ public record ConfigEntry(String key, String value, Origin origin) {
     }
 
     /**
-     * Formats the value for a one-line message. A secret is replaced by three asterisks, line breaks by commas, and
-     * other control characters by question marks.
+     * Formats the value for a one-line message. Three asterisks replace a secret, and the value of any key that the server
+     * does not define, because that may be a plugin's secret. Commas replace line breaks, and question marks other control characters.
      */
     public String shownValue() {
-        boolean hidden = isSecret() && !value.isEmpty();
+        return shownValue(false);
+    }
+
+    /**
+     * Like {@link #shownValue()}, for a caller that knows the owner of the key.
+     *
+     * @param declaredPublic whether the owner allows showing the value. An evident secret, such as a password, is masked anyway
+     */
+    public String shownValue(boolean declaredPublic) {
+        boolean hidden = (isSecret() || !(declaredPublic || isPublicKey(key))) && !value.isEmpty();
         return hidden ? HIDDEN : TextFile.legible(value).replace("\n", ", ").replaceAll("\\p{Cntrl}", "?");
     }
 
@@ -43,21 +60,24 @@ public record ConfigEntry(String key, String value, Origin origin) {
      * secret.
      *
      * @param meant the suggested key, as spelled in the configuration file
+     * @deprecated {@link #shown()} masks the value of every unknown key.
      */
+    @Deprecated
     public ConfigEntry misspelt(String meant) {
         return isNameOfSecret(meant) && !value.isEmpty() ? new ConfigEntry(key, HIDDEN, origin) : this;
     }
 
-    /** Returns whether messages must mask the value. An unknown key qualifies if it may be a misspelled secret key. */
+    /** Returns whether the name of the key or the form of the value indicates a secret. */
     boolean isSecret() {
-        return isNameOfSecret(key) || (KeyCatalogue.find(key).isEmpty() && mayBeSecret(key));
+        return isNameOfSecret(key) || EMBEDDED_CREDENTIALS.matcher(value).find();
     }
 
-    private static boolean mayBeSecret(String unknown) {
-        String name = unknown.startsWith(PREFIX) ? unknown.substring(PREFIX.length()) : unknown;
-        return (!KeyCatalogue.isOwn(name) && name.toLowerCase(Locale.ROOT).contains("token"))
-                || NearestName.of(name, KeyCatalogue.names())
-                        .filter(ConfigEntry::isNameOfSecret)
+    /** Returns whether the server defines a key, and the key holds no secret. */
+    public static boolean isPublicKey(String key) {
+        // The catalog accepts any key of a metrics provider, without knowing what it holds.
+        return !isNameOfSecret(key)
+                && KeyCatalogue.find(key)
+                        .filter(known -> !known.name().equals("metricsProvider.*"))
                         .isPresent();
     }
 
@@ -69,6 +89,7 @@ public record ConfigEntry(String key, String value, Origin origin) {
                 // the password itself by mistake.
                 || name.endsWith("superdigest")
                 || name.endsWith("console.users")
+                || name.endsWith("credentials")
                 || name.endsWith("token");
     }
 }

@@ -82,7 +82,7 @@ final class UnusedKeys {
             question = " Here it is written " + unprefixed + ".";
         }
         Optional<String> nearest = NearestName.of(entry.key(), names);
-        ConfigEntry reported = nearest.map(entry::misspelt).orElse(entry);
+
         // A client in the same process may read such a property.
         boolean isForClient =
                 entry.origin() instanceof Origin.SystemProperty && entry.key().equals("ssl.keyStore.keyLocation");
@@ -91,15 +91,15 @@ final class UnusedKeys {
                 && !entry.value().isEmpty()
                 && !isForClient) {
             return Problem.error(
-                    reported,
+                    entry,
                     "unknown key for a key store or trust store."
                             + (question.isEmpty() ? " Correct or remove it." : question));
         }
         return strict
                 ? Problem.error(
-                        reported,
+                        entry,
                         "unknown key." + (question.isEmpty() ? " Remove it, or set config.strict=false." : question))
-                : Problem.warning(reported, "unknown key, ignored." + question);
+                : Problem.warning(entry, "unknown key, ignored." + question);
     }
 
     private static boolean isTrue(ConfigEntry entry, String key) {

@@ -222,11 +222,11 @@ class ConfigTest {
     void unknownKeysAreNamedWithTheNearestKnownOne() {
         assertEquals(
                 List.of(
-                        Problem.warning("zoo.cfg:3 tickTme=2000: unknown key, ignored. Did you mean tickTime?"),
-                        Problem.warning("zoo.cfg:4 datadir=/x: unknown key, ignored. Did you mean dataDir?"),
-                        Problem.warning("zoo.cfg:5 colour=red: unknown key, ignored."),
+                        Problem.warning("zoo.cfg:3 tickTme=***: unknown key, ignored. Did you mean tickTime?"),
+                        Problem.warning("zoo.cfg:4 datadir=***: unknown key, ignored. Did you mean dataDir?"),
+                        Problem.warning("zoo.cfg:5 colour=***: unknown key, ignored."),
                         Problem.warning(
-                                "zoo.cfg:6 zookeeper.snapCount=5: unknown key, ignored. Here it is written snapCount.")),
+                                "zoo.cfg:6 zookeeper.snapCount=***: unknown key, ignored. Here it is written snapCount.")),
                 unused("tickTme=2000\ndatadir=/x\ncolour=red\nzookeeper.snapCount=5\n"));
     }
 
@@ -234,8 +234,8 @@ class ConfigTest {
     void strictModeMakesUnknownKeysErrors() {
         assertEquals(
                 List.of(
-                        Problem.error("zoo.cfg:4 tickTme=1: unknown key. Did you mean tickTime?"),
-                        Problem.error("zoo.cfg:5 colour=red: unknown key. Remove it, or set config.strict=false.")),
+                        Problem.error("zoo.cfg:4 tickTme=***: unknown key. Did you mean tickTime?"),
+                        Problem.error("zoo.cfg:5 colour=***: unknown key. Remove it, or set config.strict=false.")),
                 unused("config.strict=true\ntickTme=1\ncolour=red\n"));
     }
 
@@ -254,7 +254,7 @@ class ConfigTest {
                         "other",
                         "x"));
         assertEquals(
-                List.of(Problem.warning("-Dzookeeper.snapcount=1: unknown key, ignored. Did you mean snapCount?")),
+                List.of(Problem.warning("-Dzookeeper.snapcount=***: unknown key, ignored. Did you mean snapCount?")),
                 config.unusedKeys(Set.of()));
     }
 
@@ -319,14 +319,8 @@ class ConfigTest {
         assertEquals(key + "=***", new ConfigEntry(key, "hunter2", new Origin.Application()).shown());
     }
 
-    @Test
-    void otherUnknownKeysAreShownWithTheirValue() {
-        for (String key : List.of("tickTmie", "ssl.keyStore.locaton", "myOwnKey")) {
-            assertEquals(key + "=12", new ConfigEntry(key, "12", new Origin.Application()).shown());
-        }
-    }
-
     /** Settings of plugins are known only to those who know the plugins. */
+    @SuppressWarnings("deprecation")
     @Test
     void aSecretIsNotShownWhenAKeyOfOneWasMeant() {
         ConfigEntry entry = new ConfigEntry("metrics.console.usres", "ann:hunter2", new Origin.Application());
@@ -393,7 +387,7 @@ class ConfigTest {
         assertEquals(List.of(), unused("storage.mapdb.mmmap=1\nplugin.storge=x\n"));
         assertEquals(
                 List.of(Problem.warning(
-                        "zoo.cfg:3 config.strikt=1: unknown key, ignored. Did you mean config.strict?")),
+                        "zoo.cfg:3 config.strikt=***: unknown key, ignored. Did you mean config.strict?")),
                 unused("config.strikt=1"));
     }
 

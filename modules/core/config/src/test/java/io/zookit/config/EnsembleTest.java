@@ -208,7 +208,7 @@ class EnsembleTest {
                 List.of(
                         "zoo.cfg:6 server.7=a:1:2: must be in the dynamic file, because zoo.cfg:5 dynamicConfigFile="
                                 + dynamic + ". Move the line there.",
-                        "zoo.cfg.dynamic.1a:2 version=5: the version is taken from the file name's suffix. Remove the line.",
+                        "zoo.cfg.dynamic.1a:2 version=***: the version is taken from the file name's suffix. Remove the line.",
                         "zoo.cfg.dynamic.1a:3 tickTime=1: a dynamic file holds only server, group and weight lines. Move the line"
                                 + " to the static file."),
                 Problem.errorsOf(Config.read(List.of(file.toString()), Map.of()).problems())

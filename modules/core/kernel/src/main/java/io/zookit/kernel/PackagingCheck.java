@@ -161,7 +161,7 @@ public final class PackagingCheck {
         }
         Config config =
                 Config.of(Map.of("dataDir", workDirectory.toAbsolutePath().toString()));
-        PluginSettings values = new PluginSettings(candidate.name(), settings, config, new ArrayList<>());
+        PluginSettings values = new PluginSettings(candidate, settings, config, new ArrayList<>());
         Surroundings machine = Surroundings.ofMachine("packaging-check");
         try {
             ContextLoader context = ContextLoader.of(candidate.provider());

@@ -53,6 +53,7 @@ final class PluginAssembler {
     private final Surroundings surroundings;
     private final Set<PluginKind> kinds;
     private final StorageStack storages;
+    private final List<PluginSettings> resolved = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     /** The exception from the last plugin that rejected its settings. */
     private @Nullable SettingException refused;
@@ -113,7 +114,8 @@ final class PluginAssembler {
                 readiness,
                 blame,
                 surroundings.serverName(),
-                new LoadedPlugins(Set.copyOf(chosen.keySet()), discovery, source));
+                new LoadedPlugins(Set.copyOf(chosen.keySet()), discovery, source),
+                List.copyOf(resolved));
     }
 
     /** Returns whether all kinds are loaded, as for a server. A tool may load only some. */
@@ -191,7 +193,8 @@ final class PluginAssembler {
         Map<DiscoveredPlugin, Object> products = new LinkedHashMap<>();
         SplittableRandom random = new SplittableRandom(surroundings.randomSeed());
         settings.forEach((candidate, declared) -> {
-            PluginSettings values = new PluginSettings(candidate.name(), declared, config, problems);
+            PluginSettings values = new PluginSettings(candidate, declared, config, problems);
+            resolved.add(values);
             boolean isStorage = candidate.name().kind() == PluginKind.STORAGE;
             if (isStorage && !storages.isReadyFor(candidate.name().id())) {
                 return;
@@ -234,7 +237,7 @@ final class PluginAssembler {
         }
         return new ReloadableGrant(first, key -> values.reads(declared, key), changed -> {
             // The server validates the whole configuration first, which reports these problems.
-            PluginSettings settings = new PluginSettings(plugin.name(), declared, changed, new ArrayList<>());
+            PluginSettings settings = new PluginSettings(plugin, declared, changed, new ArrayList<>());
             return (IdentityGrant) new PluginAssembler(changed, surroundings, kinds)
                     .make(plugin, settings, new SplittableRandom(surroundings.randomSeed()));
         });

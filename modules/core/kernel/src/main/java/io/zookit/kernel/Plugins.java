@@ -50,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,7 @@ public final class Plugins {
     private final StackAttribution blame;
     private final String serverName;
     private final PluginSource loaded;
+    private final List<PluginSettings> settings;
 
     Plugins(
             Map<DiscoveredPlugin, Object> products,
@@ -79,7 +81,9 @@ public final class Plugins {
             ReadinessChecks readiness,
             StackAttribution blame,
             String serverName,
-            PluginSource loaded) {
+            PluginSource loaded,
+            List<PluginSettings> settings) {
+        this.settings = settings;
         this.loaded = loaded;
         this.products = products;
         this.installed = installed;
@@ -152,15 +156,11 @@ public final class Plugins {
 
     /**
      * Returns the values in effect for the server and its chosen plugins, each with its origin. Secrets are included: display the values
-     * with {@link ConfigEntry#shownValue}. Problems are left to {@link #check}.
+     * with {@link ConfigEntry#shownValue(boolean)} and {@link #publicKeys}. Problems are left to {@link #check}.
      */
     public static List<ConfigEntry> effectiveSettings(Config config, PluginSource source) {
         List<Problem> reportedByCheck = new ArrayList<>();
-        Set<PluginName> chosen = Selection.of(config, reportedByCheck).chosen().keySet();
-        Discovery discovery = PluginSources.find(source, chosen, reportedByCheck);
-        List<DiscoveredPlugin> found = discovery.selected().stream()
-                .flatMap(name -> discovery.candidate(name).stream())
-                .toList();
+        List<DiscoveredPlugin> found = selected(config, source, reportedByCheck);
         Map<String, ConfigEntry> byKey = new LinkedHashMap<>();
         config.effectiveEntries().forEach(entry -> byKey.put(entry.key(), entry));
         for (PluginKind kind : PluginKind.values()) {
@@ -174,11 +174,28 @@ public final class Plugins {
                     key,
                     new ConfigEntry(key, kind == PluginKind.STORAGE ? StorageSelection.name(config) : ids, origin));
         }
-        declared(found, reportedByCheck).forEach((candidate, settings) -> new PluginSettings(
-                        candidate.name(), settings, config, reportedByCheck)
-                .effective(settings)
-                .forEach(entry -> byKey.putIfAbsent(entry.key(), entry)));
+        declared(found, reportedByCheck)
+                .forEach((candidate, settings) -> new PluginSettings(candidate, settings, config, reportedByCheck)
+                        .effective(settings)
+                        .forEach(entry -> byKey.putIfAbsent(entry.key(), entry)));
         return List.copyOf(byKey.values());
+    }
+
+    /** Returns a thread-safe test for the keys that the selected plugins have declared public. Problems are left to {@link #check}. */
+    public static Predicate<String> publicKeys(Config config, PluginSource source) {
+        List<Problem> reportedByCheck = new ArrayList<>();
+        List<PluginSettings> all = new ArrayList<>();
+        declared(selected(config, source, reportedByCheck), reportedByCheck)
+                .forEach((plugin, settings) -> all.add(new PluginSettings(plugin, settings, config, reportedByCheck)));
+        return key -> all.stream().anyMatch(settings -> settings.isPublicKey(key));
+    }
+
+    private static List<DiscoveredPlugin> selected(Config config, PluginSource source, List<Problem> problems) {
+        Discovery discovery = PluginSources.find(
+                source, Selection.of(config, problems).chosen().keySet(), problems);
+        return discovery.selected().stream()
+                .flatMap(name -> discovery.candidate(name).stream())
+                .toList();
     }
 
     private static void checkSecure(Transport transport, List<Problem> problems) {
@@ -350,6 +367,11 @@ public final class Plugins {
     /** Returns a source that reuses the classes of these plugins, to {@linkplain #check check} a changed configuration. */
     public PluginSource loaded() {
         return loaded;
+    }
+
+    /** Like {@link #publicKeys}, for these plugins. Thread-safe. */
+    public boolean isPublicKey(String key) {
+        return settings.stream().anyMatch(each -> each.isPublicKey(key));
     }
 
     /** Returns the aliases of all settings of these plugins. */

@@ -169,10 +169,10 @@ class PluginDirectoriesTest {
         assertEquals(
                 List.of(
                         "zoo.cfg:4 tickTime=x: expected a whole number, at least 1 (ms).",
-                        "zoo.cfg:6 storage.mapdb.mmpa=1: the plugin storage/mapdb has no such setting. Did you mean"
+                        "zoo.cfg:6 storage.mapdb.mmpa=***: the plugin storage/mapdb has no such setting. Did you mean"
                                 + " storage.mapdb.mmap?",
-                        "zoo.cfg:7 plugin.storge=x: unknown key. Did you mean plugin.storage?",
-                        "zoo.cfg:5 storage.mapdb.mmap=ye: expected true or false."),
+                        "zoo.cfg:7 plugin.storge=***: unknown key. Did you mean plugin.storage?",
+                        "zoo.cfg:5 storage.mapdb.mmap=***: expected true or false."),
                 failures("tickTime=x\nstorage.mapdb.mmap=ye\nstorage.mapdb.mmpa=1\nplugin.storge=x\n"));
     }
 
@@ -547,18 +547,18 @@ class PluginDirectoriesTest {
         assertEquals(List.of(), failures("storage.memory.anything=1"));
         assertEquals(
                 List.of(
-                        "zoo.cfg:4 storage.mapdb.colour=red: the plugin storage/mapdb has no such setting. It has mmap, size."),
+                        "zoo.cfg:4 storage.mapdb.colour=***: the plugin storage/mapdb has no such setting. It has mmap, size."),
                 failures("storage.mapdb.colour=red"));
         assertEquals(
                 List.of(
-                        "zoo.cfg:4 storage.mabdb.size=1: there is no plugin storage/mabdb. Did you mean storage.mapdb.size?"),
+                        "zoo.cfg:4 storage.mabdb.size=***: there is no plugin storage/mabdb. Did you mean storage.mapdb.size?"),
                 failures("storage.mabdb.size=1"));
         assertEquals(
                 List.of(
-                        "zoo.cfg:4 storage.size=1: unknown key. A setting of a plugin is written storage.<plugin>.<name>."),
+                        "zoo.cfg:4 storage.size=***: unknown key. A setting of a plugin is written storage.<plugin>.<name>."),
                 failures("storage.size=1"));
         assertEquals(
-                List.of("zoo.cfg:4 auth.world.x=1: the plugin auth/world has no such setting. It has none."),
+                List.of("zoo.cfg:4 auth.world.x=***: the plugin auth/world has no such setting. It has none."),
                 failures("auth.world.x=1"));
     }
 
@@ -619,7 +619,7 @@ class PluginDirectoriesTest {
                                 + " META-INF/services/ in a.jar lists [a.rocks.Other]. Make them equal.",
                         "storage/rocks: the setting \"a b\" cannot be written as a key. Use letters, digits, dots and dashes.",
                         "storage/rocks: the setting \"c\" has no description.",
-                        "storage/rocks: rejects its own default settings: storage.rocks.c=x (default):"
+                        "storage/rocks: rejects its own default settings: storage.rocks.c=*** (default):"
                                 + " expected a whole number from 0 to 9."),
                 PackagingCheck.check(plugins.resolve("storage-rocks"), directory));
         assertTrue(PackagingCheck.check(directory.resolve("nothing"), directory)

@@ -387,7 +387,7 @@ class PluginsTest {
                         .invalid("secretFile", "expected a file.")
                         .getMessage());
         assertEquals(
-                "storage.mapdb.mmap=yes (default): expected a whole number, at least 0.",
+                "storage.mapdb.mmap=*** (default): expected a whole number, at least 0.",
                 assertThrows(
                                 RuntimeException.class,
                                 () -> disk.context.settings().number("mmap", 0, Long.MAX_VALUE))

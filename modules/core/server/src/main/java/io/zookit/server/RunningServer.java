@@ -316,6 +316,7 @@ final class RunningServer implements AutoCloseable {
                 identity,
                 host,
                 Config.processProperties(),
+                new MaskedSettings(plugins::isPublicKey),
                 this::clientAddress,
                 this::secureClientAddress,
                 stalls.track(plugins::numbers),

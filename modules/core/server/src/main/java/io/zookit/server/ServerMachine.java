@@ -2,10 +2,8 @@ package io.zookit.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.zookit.config.Config;
-import io.zookit.config.ConfigEntry;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
-import io.zookit.config.Origin;
 import io.zookit.monitoring.Machine;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.metrics.Metric;
@@ -64,6 +62,7 @@ final class ServerMachine implements Machine {
     private final ServerIdentity identity;
     private final HostName host;
     private final Map<String, String> systemProperties;
+    private final MaskedSettings masked;
     private final Supplier<InetSocketAddress> clients;
     private final Supplier<Optional<InetSocketAddress>> secureClients;
     private final Supplier<Map<String, List<Double>>> plugins;
@@ -83,6 +82,7 @@ final class ServerMachine implements Machine {
             ServerIdentity identity,
             HostName host,
             Map<String, String> systemProperties,
+            MaskedSettings masked,
             Supplier<InetSocketAddress> clients,
             Supplier<Optional<InetSocketAddress>> secureClients,
             Supplier<Map<String, List<Double>>> plugins,
@@ -93,6 +93,7 @@ final class ServerMachine implements Machine {
         this.identity = identity;
         this.host = host;
         this.systemProperties = systemProperties;
+        this.masked = masked;
         this.clients = clients;
         this.secureClients = secureClients;
         this.plugins = plugins;
@@ -262,19 +263,11 @@ final class ServerMachine implements Machine {
 
     @Override
     public String startConfiguration() {
-        return config.entries().stream()
-                .filter(entry ->
-                        entry.origin() instanceof Origin.FileLine || entry.origin() instanceof Origin.Application)
-                .filter(entry -> !entry.key().startsWith("config."))
-                .map(entry -> entry.key() + "=" + entry.shownValue() + "\n")
-                .collect(Collectors.joining());
+        return masked.configuration(config);
     }
 
     @Override
     public Map<String, String> properties() {
-        Map<String, String> shown = new LinkedHashMap<>();
-        systemProperties.forEach((name, value) ->
-                shown.put(name, new ConfigEntry(name, value, new Origin.SystemProperty(name)).shownValue()));
-        return shown;
+        return masked.properties(systemProperties);
     }
 }

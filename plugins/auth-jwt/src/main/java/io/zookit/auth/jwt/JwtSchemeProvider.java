@@ -47,6 +47,11 @@ public final class JwtSchemeProvider implements AuthSchemeProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public AuthScheme create(PluginContext context) {
         Settings settings = context.settings();
         JwtScheme.Rules rules = new JwtScheme.Rules(

@@ -26,6 +26,11 @@ public final class FileAuthorizerProvider implements AuthorizerProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public Authorizer create(PluginContext context) {
         String file = context.settings().text(FILE.name()).orElse("");
         if (file.isBlank()) {

@@ -25,6 +25,11 @@ public final class ZabConsensusProvider implements ConsensusProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public Consensus create(PluginContext context) {
         ZabConsensus consensus = new ZabConsensus(
                 context, EnsembleSettings.of(context), KeepAliveSockets.of(context.peerSockets(), context.settings()));

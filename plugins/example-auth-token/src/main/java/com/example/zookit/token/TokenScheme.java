@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Authenticates users by token. The file is read at each authentication, on a thread that may block, so removing a
- * token takes effect immediately. {@link #valid} and {@link #matches} run for every request and do no I/O.
+ * Authenticates users by token. The file is read at each authentication, on a thread that may block, so a removed
+ * token is refused at the next login. A connected client keeps its identity until it reconnects or the token expires.
+ * {@link #valid} and {@link #matches} run for every request and do no I/O.
  */
 final class TokenScheme implements AuthScheme, Lifecycle {
     private final Path file;

@@ -28,6 +28,12 @@ public final class TokenSchemeProvider implements AuthSchemeProvider {
         return List.of(FILE);
     }
 
+    /** The server masks the value of any other setting in its output. */
+    @Override
+    public boolean isPublicSetting(String name) {
+        return name.equals("file");
+    }
+
     @Override
     public AuthScheme create(PluginContext context) {
         Settings settings = context.settings();

@@ -62,7 +62,7 @@ class TokenSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void tokenRemovedFromTheFileIsRejectedImmediately() throws IOException {
+    void tokenRemovedFromTheFileIsRejectedAtTheNextLogin() throws IOException {
         Tokens tokens = (Tokens) newFixture();
         AuthScheme scheme = scheme(tokens.settings());
         assertInstanceOf(AuthStep.Identities.class, step(scheme, tokens, "s3cret"));

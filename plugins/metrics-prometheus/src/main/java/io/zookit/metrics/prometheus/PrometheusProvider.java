@@ -57,6 +57,11 @@ public final class PrometheusProvider implements MetricsExporterProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public MetricsExporter create(PluginContext context) {
         Settings settings = context.settings();
         String names = settings.text("names").orElseThrow();

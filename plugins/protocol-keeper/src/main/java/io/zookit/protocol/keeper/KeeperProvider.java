@@ -44,6 +44,11 @@ public final class KeeperProvider implements ProtocolExtensionProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public ProtocolExtension create(PluginContext context) {
         int flags = FLAGS | (context.settings().flag(TTL.name()) ? FLAG_CREATE_TTL : 0);
         if (!context.settings().flag(ENABLED.name())) {

@@ -28,6 +28,12 @@ public final class EncryptionProvider implements StorageCodecProvider {
         return List.of(KEY_FILE);
     }
 
+    /** The server masks the value of any other setting in its output. */
+    @Override
+    public boolean isPublicSetting(String name) {
+        return name.equals("keyFile");
+    }
+
     @Override
     public StorageCodec codec(PluginContext context) {
         Settings settings = context.settings();

@@ -45,6 +45,11 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public Storage create(PluginContext context) {
         Settings settings = context.settings();
         // Without fsync no write waits for the disk, so going through the page cache is faster.

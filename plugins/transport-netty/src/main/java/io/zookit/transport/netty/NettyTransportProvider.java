@@ -24,6 +24,11 @@ public final class NettyTransportProvider implements TransportProvider {
     }
 
     @Override
+    public boolean isPublicSetting(String name) {
+        return true;
+    }
+
+    @Override
     public Transport create(PluginContext context) {
         requireNetty();
         NettySettings settings = NettySettings.read(context.settings(), context.memoryBudget());

@@ -21,6 +21,12 @@ public final class SelectorTransportProvider implements TransportProvider {
         return SelectorSettings.DECLARED;
     }
 
+    /** The server masks the value of any other setting in its output. */
+    @Override
+    public boolean isPublicSetting(String name) {
+        return name.equals("partialRequestBytes");
+    }
+
     @Override
     public Transport create(PluginContext context) {
         return new SelectorTransport(

@@ -20,6 +20,12 @@ public final class PathsAuthorizerProvider implements AuthorizerProvider {
         return List.of(SCHEME);
     }
 
+    /** The server masks the value of any other setting in its output. */
+    @Override
+    public boolean isPublicSetting(String name) {
+        return name.equals("scheme");
+    }
+
     @Override
     public Authorizer create(PluginContext context) {
         return new PathsAuthorizer(context.settings().text(SCHEME.name()).orElseThrow());

@@ -34,6 +34,12 @@ public final class GraphiteProvider implements MetricsExporterProvider {
         return List.of(ADDRESS, EVERY, PREFIX);
     }
 
+    /** The server masks the value of any other setting in its output. */
+    @Override
+    public boolean isPublicSetting(String name) {
+        return List.of("address", "everyMillis", "prefix").contains(name);
+    }
+
     @Override
     public MetricsExporter create(PluginContext context) {
         Settings settings = context.settings();

@@ -22,6 +22,12 @@ public final class PatientExpiryProvider implements SessionExpiryProvider {
         return List.of(EXTRA);
     }
 
+    /** The server masks the value of any other setting in its output. */
+    @Override
+    public boolean isPublicSetting(String name) {
+        return name.equals("extraMillis");
+    }
+
     @Override
     public SessionExpiry create(PluginContext context) {
         return new PatientExpiry(context.settings().number(EXTRA.name(), 0, DAY_MILLIS));

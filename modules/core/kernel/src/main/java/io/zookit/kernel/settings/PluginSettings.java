@@ -9,6 +9,7 @@ import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.config.ValueForm;
 import io.zookit.config.ValueText;
+import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
@@ -30,6 +31,7 @@ public final class PluginSettings implements Settings {
     private final Config config;
     private final List<Problem> problems;
     private final Set<String> declared;
+    private final List<Setting> publicSettings = new ArrayList<>();
 
     /**
      * Resolves each declared setting from the key {@code <kind>.<id>.<name>}, then from its aliases, then from its
@@ -37,13 +39,16 @@ public final class PluginSettings implements Settings {
      *
      * @param problems receives a warning if two keys give a setting different values, or if a value is clamped
      */
-    public PluginSettings(PluginName plugin, List<Setting> settings, Config config, List<Problem> problems) {
-        this.plugin = plugin;
+    public PluginSettings(DiscoveredPlugin owner, List<Setting> settings, Config config, List<Problem> problems) {
+        this.plugin = owner.name();
         this.config = config;
         this.problems = problems;
         Map<String, Setting> byName = new LinkedHashMap<>();
         for (Setting setting : settings) {
             byName.put(setting.name(), setting);
+            if (isPublic(owner, setting)) {
+                publicSettings.add(setting);
+            }
             ConfigEntry found = null;
             for (String key : keysOf(setting)) {
                 Optional<ConfigEntry> entry = entry(config, key);
@@ -53,7 +58,7 @@ public final class PluginSettings implements Settings {
                         && found != null
                         && !entry.get().value().equals(found.value())) {
                     problems.add(Problem.warning(
-                            entry.get(), "means the same as " + found.shown() + ", which wins. Remove one."));
+                            shown(entry.get()) + ": means the same as " + shown(found) + ", which wins. Remove one."));
                 }
             }
             if (found != null) {
@@ -65,6 +70,31 @@ public final class PluginSettings implements Settings {
             }
         }
         this.declared = Set.copyOf(byName.keySet());
+    }
+
+    /** A setting with a standard key as an alias is as public as that key. */
+    private boolean isPublic(DiscoveredPlugin owner, Setting setting) {
+        for (String alias : setting.aliases()) {
+            if (ConfigEntry.isPublicKey(alias)) {
+                return true;
+            }
+        }
+        try {
+            return owner.provider().isPublicSetting(setting.name());
+        } catch (RuntimeException | LinkageError broken) {
+            problems.add(
+                    Problem.error(owner.place() + ": the plugin " + plugin + " failed in isPublicSetting: " + broken));
+            return false;
+        }
+    }
+
+    /** Returns whether a configuration key sets a setting whose value may be shown. */
+    public boolean isPublicKey(String key) {
+        return reads(publicSettings, key);
+    }
+
+    private String shown(ConfigEntry entry) {
+        return entry.shown(isPublicKey(entry.key()));
     }
 
     /**
@@ -188,7 +218,7 @@ public final class PluginSettings implements Settings {
     @Override
     public SettingException invalid(String name, String expected) {
         ConfigEntry entry = values.get(name);
-        String shown = entry == null ? keyOf(name) + " is not set" : entry.shown();
+        String shown = entry == null ? keyOf(name) + " is not set" : shown(entry);
         return new SettingException(shown + ": " + expected + (expected.endsWith(".") ? "" : "."));
     }
 

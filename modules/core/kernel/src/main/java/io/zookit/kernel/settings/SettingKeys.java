@@ -87,8 +87,8 @@ public final class SettingKeys {
                 Optional<String> nearest = NearestName.of(name, names).map(near -> prefix + plugin.id() + "." + near);
                 String hint = nearest.map(near -> " Did you mean " + near + "?")
                         .orElse(names.isEmpty() ? " It has none." : " It has " + String.join(", ", names) + ".");
-                ConfigEntry reported = nearest.map(entry::misspelt).orElse(entry);
-                problems.add(Problem.error(reported, "the plugin " + plugin + " has no such setting." + hint));
+
+                problems.add(Problem.error(entry, "the plugin " + plugin + " has no such setting." + hint));
             }
         } else if (installed.contains(plugin)) {
             problems.add(Problem.warning(entry, "has no effect, because the plugin " + plugin + " is not enabled."));

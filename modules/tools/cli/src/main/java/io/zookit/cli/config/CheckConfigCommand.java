@@ -16,7 +16,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,9 +40,6 @@ import picocli.CommandLine.Parameters;
         },
         mixinStandardHelpOptions = true)
 public final class CheckConfigCommand extends ToolCommand {
-    /** A password inside another value, such as a database URL. */
-    private static final Pattern EMBEDDED_CREDENTIALS =
-            Pattern.compile("(?i)(password|pwd|secret|token)=|://[^/@:]*:[^/@]*@");
 
     /** The system property with which zkTool.sh reports that it has warned about an environment file. */
     private static final String UNREAD_ENVIRONMENT = "zookit.unreadEnvironment";
@@ -128,17 +125,15 @@ public final class CheckConfigCommand extends ToolCommand {
         }
         // Print the settings only if the file could be read, which is when the entry config.file is present.
         if (effective && config.entry("config.file").isPresent()) {
+            Predicate<String> isPublic = Plugins.publicKeys(config, context.pluginSource());
             Plugins.effectiveSettings(config, context.pluginSource())
-                    .forEach(entry -> out.println(entry.key() + "=" + masked(entry) + "  # " + origin(entry)));
+                    .forEach(entry -> out.println(
+                            entry.key() + "=" + entry.shownValue(isPublic.test(entry.key())) + "  # " + origin(entry)));
         }
         if (oldBuild != null && config.entry("config.file").isPresent()) {
             UpgradeSteps.load().print(oldBuild, config, verbose, out);
         }
         return report(problems, check.joinProblems(), size, out);
-    }
-
-    static String masked(ConfigEntry entry) {
-        return EMBEDDED_CREDENTIALS.matcher(entry.shownValue()).find() ? "***" : entry.shownValue();
     }
 
     private static String origin(ConfigEntry entry) {
