@@ -321,7 +321,7 @@ class MountsAndOwnersIT {
     }
 
     private static boolean isWaiting(String status) {
-        return status.contains("was elected without data") || status.contains("symbolic link or a mount point");
+        return status.contains("was elected without data");
     }
 
     private void acceptCopy(Member member, Path folder, Procedure procedure) throws Exception {

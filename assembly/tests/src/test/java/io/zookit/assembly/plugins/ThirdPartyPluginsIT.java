@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -50,18 +51,12 @@ class ThirdPartyPluginsIT {
         Path project = directory.resolve("storage-sqlite");
         Path sources = project.resolve("src/main/java/com/example/zookit/sqlite");
         Files.delete(sources.resolve("FileBlobs.java"));
-        Page.of("docs/extend/writing-a-storage-plugin.md").writeAll(project);
-        insertBefore(project.resolve("pom.xml"), "</dependencies>", """
-                <dependency>
-                    <groupId>org.xerial</groupId>
-                    <artifactId>sqlite-jdbc</artifactId>
-                    <version>3.53.4.0</version>
-                </dependency>
-                """);
+        Page guide = Page.of("docs/extend/writing-a-storage-plugin.md");
+        guide.writeAll(project);
         insertBefore(
-                project.resolve("src/test/java/com/example/zookit/sqlite/SqliteFilesTest.java"),
-                "}",
-                "@Override protected boolean syncsInNativeCode() { return true; }\n");
+                project.resolve("pom.xml"),
+                "</dependencies>",
+                guide.linesFrom("<dependency>").get(0));
         String built = maven.run(0, project, "verify");
         assertTrue(built.contains("NOT TESTED: power loss of the storage sqlite"), built);
         tool("plugin", "install", project.toString()).expect(0);
@@ -84,7 +79,7 @@ class ThirdPartyPluginsIT {
     }
 
     @Test
-    void threeMembersRunThemThroughALeaderKillAPurgeAndAnUndelete() throws Exception {
+    void threeMembersRunThemThroughALeaderKillAPurgeAnUndeleteAndALostDatabase() throws Exception {
         kit = Distribution.built().copyTo(directory.resolve("kit"));
         Maven maven = Maven.withOurs(directory.resolve("repository"));
         buildStorage(maven);
@@ -128,6 +123,13 @@ class ThirdPartyPluginsIT {
                 alice.zk().delete("/a/b", -1);
             }
             tool("undelete", "/a/b", "--data", config, "--yes").expect(0, "1 znode");
+            // The engine keeps the file open, so its writes still succeed.
+            try (Stream<Path> files = Files.find(
+                    follower.configuration().getParent(), 4, (file, attributes) -> file.endsWith("transactions.db"))) {
+                Files.delete(files.findFirst().orElseThrow());
+            }
+            alice(ensemble.awaitLeader()).close();
+            follower.process().awaitLine("Copied the data to");
             follower.kill();
             follower.startAgain();
             ensemble.awaitAll();

@@ -365,7 +365,7 @@ public final class DataRepair implements AutoCloseable {
     public DataState state() {
         CachedValues values = storage.values();
         if (!options.isMember() || values.isSynced()) {
-            return atRisk || writesFindDamage ? DataState.AT_RISK : DataState.OK;
+            return (atRisk || writesFindDamage || storage.cannotFreeSpace()) ? DataState.AT_RISK : DataState.OK;
         }
         if (!values.cachedText(StoredValues.UNSYNCED).equals(StoredValues.DAMAGED)) {
             return DataState.COPYING;
@@ -413,7 +413,7 @@ public final class DataRepair implements AutoCloseable {
         ActiveData data = storage.data();
         try {
             long logged = data.storage().log().lastZxid();
-            if (withEnd && options.forceSync() && logged != 0) {
+            if (withEnd && options.forceSync() && data.storage().syncsLog() && logged != 0) {
                 data.position().reached(logged);
             }
             data.position().save();

@@ -63,7 +63,7 @@ public final class IntegrityCheck {
 
     /** The part of {@link #values} that compares the end of the history with what was durable. */
     public Optional<Damage> endOfLog(StoredValues values) {
-        return options.forceSync() ? endsBefore(values.durableZxid()) : Optional.empty();
+        return (options.forceSync() && storage.syncsLog()) ? endsBefore(values.durableZxid()) : Optional.empty();
     }
 
     private Cost costOfValue(String name, StoredValues values) {

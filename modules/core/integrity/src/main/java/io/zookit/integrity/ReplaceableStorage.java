@@ -2,12 +2,19 @@ package io.zookit.integrity;
 
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageInventory;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The storage that a server uses. It forwards to the plugin's storage, or to an {@link EmptyStorage} while the data is
  * damaged. Only {@link #log} stays valid after a replacement; fetch the other parts for each use. Thread-safe.
  */
 final class ReplaceableStorage implements ForwardingStorage {
+    /** Fewer failures may be temporary, for example while a backup has a file open. */
+    private static final int RECLAIM_FAILURES_MIN = 3;
+
+    private final AtomicInteger reclaimFailures = new AtomicInteger();
     private final TrackedLog log;
     private volatile ActiveData data;
 
@@ -23,6 +30,7 @@ final class ReplaceableStorage implements ForwardingStorage {
     void replace(ActiveData next) {
         data.position().close();
         data = next;
+        reclaimFailures.set(0);
         log.restarted();
     }
 
@@ -39,5 +47,15 @@ final class ReplaceableStorage implements ForwardingStorage {
     @Override
     public CachedValues values() {
         return data.values();
+    }
+
+    @Override
+    public Optional<StorageInventory> inventory() {
+        return wrapped().inventory().map(files -> new MonitoredInventory(files, reclaimFailures));
+    }
+
+    /** Returns whether the storage keeps failing to free the space of purged data. */
+    boolean cannotFreeSpace() {
+        return reclaimFailures.get() >= RECLAIM_FAILURES_MIN;
     }
 }

@@ -12,6 +12,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
@@ -167,5 +168,55 @@ class DataRepairTest {
         assertFalse(site.open(new IntegrityOptions(3, true, false)).maySetAside());
         site.atRepairLimit = true;
         assertFalse(site.open(MEMBER).maySetAside());
+    }
+
+    @Test
+    void aLogThatThePluginDoesNotSyncMayLoseItsEnd() {
+        files.syncsLog = false;
+        files.putText(StoredValues.COMMITTED, "5 0");
+        files.truncateAfter(4);
+        try (DataRepair repair = site.open(MEMBER)) {
+            assertEquals(DataState.OK, repair.state());
+        }
+    }
+
+    @Test
+    void theDataIsAtRiskWhileItsSpaceCannotBeFreed() {
+        files.corrupt("reclaim");
+        files.inventory = new StorageInventory() {
+            @Override
+            public List<Long> logFiles() {
+                return List.of();
+            }
+
+            @Override
+            public List<Long> logBytes(List<Long> firstZxids) {
+                return List.of();
+            }
+
+            @Override
+            public long snapshotBytes(long zxid) {
+                return 0;
+            }
+
+            @Override
+            public void deleteSnapshot(long zxid) {}
+
+            @Override
+            public void reclaimSpace() {
+                files.access("reclaim");
+            }
+        };
+        try (DataRepair repair = site.open(STANDALONE)) {
+            StorageInventory inventory = repair.storage().inventory().orElseThrow();
+            for (int attempt = 0; attempt < 3; attempt++) {
+                assertEquals(DataState.OK, repair.state());
+                assertThrows(CorruptStorageException.class, inventory::reclaimSpace);
+            }
+            assertEquals(DataState.AT_RISK, repair.state());
+            files.failures.clear();
+            inventory.reclaimSpace();
+            assertEquals(DataState.OK, repair.state());
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageInventory;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -32,6 +34,8 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
     long precedingZxid;
     int rolls;
     boolean open;
+    boolean syncsLog = true;
+    StorageInventory inventory;
 
     void addRecords(long first, long last) {
         LongStream.rangeClosed(first, last).forEach(records::add);
@@ -49,7 +53,7 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
         return new String(get(name), UTF_8);
     }
 
-    private void access(String part) {
+    void access(String part) {
         if (failures.containsKey(part)) {
             throw failures.get(part);
         }
@@ -191,5 +195,15 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
     public void put(String name, byte[] value) {
         failures.remove(name);
         values.put(name, value.clone());
+    }
+
+    @Override
+    public boolean syncsLog() {
+        return syncsLog;
+    }
+
+    @Override
+    public Optional<StorageInventory> inventory() {
+        return Optional.ofNullable(inventory);
     }
 }

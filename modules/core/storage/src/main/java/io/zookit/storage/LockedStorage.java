@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A {@link FramedStorage} in its two directories. Creates and locks them, reports their free space, and keeps the damage that
- * the engine has reported visible across a restart.
+ * the engine has reported visible across a restart. Fails the writes of an engine that has lost its files.
  */
 final class LockedStorage implements ForwardingStorage {
     private static final Logger LOG = LoggerFactory.getLogger(LockedStorage.class);
@@ -41,6 +42,8 @@ final class LockedStorage implements ForwardingStorage {
     private final ServerClock clock;
     private final FramedStorage wrapped;
     private final Deque<ExclusiveFileLock> locks = new ArrayDeque<>();
+    private volatile List<EngineFiles> engineFiles = List.of();
+    private volatile @Nullable String loss;
     private volatile boolean sharesVolume = true;
     private volatile @Nullable IntactStore intactStore;
 
@@ -50,7 +53,7 @@ final class LockedStorage implements ForwardingStorage {
         this.data = data;
         this.log = log;
         this.clock = clock;
-        this.wrapped = new FramedStorage(engine, data, log, clock, this::recordDamage);
+        this.wrapped = new FramedStorage(engine, data, log, clock, this::recordDamage, this::verifyFiles);
     }
 
     @Override
@@ -83,7 +86,76 @@ final class LockedStorage implements ForwardingStorage {
             lock();
             openForReading();
         }
+        try {
+            // Some engines do not make the names of their new files durable.
+            Directories.force(log);
+            Directories.force(data);
+            engineFiles = List.of(
+                    new EngineFiles(data, wrapped.permanentFiles(), () -> wrapped.hasBlobs(data)),
+                    new EngineFiles(log, List.of(), () -> wrapped.hasBlobs(log)));
+        } catch (IOException e) {
+            throw new StorageException("cannot sync and list " + location() + ": " + e, e);
+        }
         wrapped.open();
+    }
+
+    private void verifyFiles() {
+        if (hasLostFiles()) {
+            throw new StorageException(loss + " while the storage was open, so no write is durable", null);
+        }
+    }
+
+    private boolean hasLostFiles() {
+        for (EngineFiles files : engineFiles) {
+            if (loss == null) {
+                files.loss().ifPresent(this::recordLoss);
+            }
+        }
+        return loss != null;
+    }
+
+    private boolean isOnSameVolumes() {
+        return engineFiles.stream().allMatch(EngineFiles::isOnSameVolume);
+    }
+
+    /** Without the record, the engine would start empty. */
+    private void recordLoss(String found) {
+        loss = found;
+        if (isOnSameVolumes()) {
+            recordDamage(new CorruptStorageException(found));
+        }
+    }
+
+    /** Closing the engine would destroy what may be the only copy of the data. */
+    private void rescue() {
+        Path parent = data.toAbsolutePath().resolveSibling("");
+        try {
+            Path copy = Files.isDirectory(parent)
+                    ? Files.createTempDirectory(parent, "rescued-")
+                    : Files.createTempDirectory("zookit-rescued-");
+            try (LockedStorage target = new LockedStorage(
+                    engines.get(), engines, copy.resolve(data.getFileName()), copy.resolve(log.getFileName()), clock)) {
+                target.open();
+                target.recordDamage(new CorruptStorageException("this copy is incomplete"));
+                wrapped.copyTo(target.wrapped);
+                Files.delete(target.data.resolve(DAMAGE));
+                Directories.force(target.data);
+            } catch (RuntimeException | IOException failure) {
+                Directories.delete(copy);
+                throw failure;
+            }
+            Directories.force(copy.resolveSibling(""));
+            LOG.error(
+                    "Lost storage files: {}. Copied the data to {}. On a standalone server, replace {} with the directories in it",
+                    loss,
+                    copy,
+                    location());
+        } catch (RuntimeException | IOException failure) {
+            LOG.error(
+                    "Lost storage files: {}. Cannot copy the data: {}. On a standalone server, restore a backup",
+                    loss,
+                    failure.toString());
+        }
     }
 
     private synchronized void openForReading() {
@@ -98,12 +170,15 @@ final class LockedStorage implements ForwardingStorage {
         }
         if (Files.exists(data.resolve(DAMAGE))) {
             throw new CorruptStorageException("the engine has found its files in " + location()
-                    + " damaged during a write; see " + data.resolve(DAMAGE));
+                    + " damaged during a write, or has lost them; see " + data.resolve(DAMAGE));
         }
     }
 
     private void recordDamage(CorruptStorageException damage) {
         try {
+            if (Files.notExists(data)) {
+                Files.createDirectory(data);
+            }
             Directories.replaceFile(data, DAMAGE, damage.getMessage() + "\n");
         } catch (IOException failure) {
             LOG.error("Cannot record the damage in {}: {}. A restart may not notice it", data, failure.toString());
@@ -192,6 +267,10 @@ final class LockedStorage implements ForwardingStorage {
         IntactStore intact = intactStore;
         intactStore = null;
         try (intact) {
+            if (!engineFiles.isEmpty() && (loss != null || (isOnSameVolumes() && hasLostFiles()))) {
+                rescue();
+            }
+            engineFiles = List.of();
             wrapped.close();
         } finally {
             while (!locks.isEmpty()) {

@@ -31,6 +31,7 @@ public final class MemoryByteStorage implements ByteStorage, BlobStore {
     private IOException openFailure;
     private IOException purgeFailure;
     private boolean open;
+    private List<Path> permanentFiles = List.of();
     private List<String> compacted = List.of();
 
     public MemoryByteStorage() {}
@@ -194,5 +195,14 @@ public final class MemoryByteStorage implements ByteStorage, BlobStore {
             throw new UncheckedIOException(purgeFailure);
         }
         blobs.remove(name);
+    }
+
+    void permanentFiles(List<Path> files) {
+        permanentFiles = files;
+    }
+
+    @Override
+    public List<Path> permanentFiles() {
+        return permanentFiles;
     }
 }

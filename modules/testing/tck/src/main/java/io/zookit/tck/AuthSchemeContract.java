@@ -308,7 +308,7 @@ public abstract class AuthSchemeContract {
                 }
             }
         } catch (RuntimeException | Error failure) {
-            throw new AssertionError("seed " + seed, failure);
+            throw new AssertionError("seed " + seed + ": " + RecentCalls.reason(failure), failure);
         }
     }
 

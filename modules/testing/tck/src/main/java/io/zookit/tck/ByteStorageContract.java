@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -47,6 +48,17 @@ public abstract class ByteStorageContract {
     private static final String NEIGHBOR = "log.1.00";
 
     private static final int DAMAGED_RECORDS = 50;
+
+    private final RecentCalls calls = new RecentCalls();
+
+    @RegisterExtension
+    final TestExecutionExceptionHandler listCalls = (context, failure) -> {
+        throw failure instanceof AssertionError
+                ? new AssertionError(
+                        RecentCalls.reason(failure) + calls.describe("The last calls to the plugin, without reads"),
+                        failure)
+                : failure;
+    };
 
     @TempDir
     Path directory = Path.of("");
@@ -72,7 +84,7 @@ public abstract class ByteStorageContract {
     }
 
     private StorageFixture newFixture() throws IOException {
-        return new ByteStorageFixture(this::newPlugin, subdirectory("data"), subdirectory("log"));
+        return new ByteStorageFixture(this::newPlugin, subdirectory("data"), subdirectory("log"), calls);
     }
 
     private interface Check {
@@ -83,7 +95,7 @@ public abstract class ByteStorageContract {
     private void withEachStore(Check... steps) throws Exception {
         for (String store : List.of("log", "snapshots")) {
             for (Check step : steps) {
-                ByteStorage plugin = newPlugin();
+                ByteStorage plugin = new FaultyByteStorage(newPlugin(), List.of(), calls);
                 try {
                     plugin.open(subdirectory(store + "-data"), subdirectory(store + "-log"));
                     step.run(store.equals("log") ? plugin.log() : plugin.snapshots());

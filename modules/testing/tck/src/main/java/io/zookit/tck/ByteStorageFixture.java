@@ -15,16 +15,18 @@ final class ByteStorageFixture implements StorageFixture {
     private final Supplier<ByteStorage> plugins;
     private final Path data;
     private final Path log;
+    private final RecentCalls calls;
     private final List<byte[]> damaged = new CopyOnWriteArrayList<>();
     private final Random random = new Random(1);
     private FaultyByteStorage faults;
     private Storage storage;
 
-    ByteStorageFixture(Supplier<ByteStorage> plugins, Path data, Path log) {
+    ByteStorageFixture(Supplier<ByteStorage> plugins, Path data, Path log, RecentCalls calls) {
+        this.calls = calls;
         this.plugins = plugins;
         this.data = data;
         this.log = log;
-        faults = new FaultyByteStorage(plugins.get(), damaged);
+        faults = new FaultyByteStorage(plugins.get(), damaged, calls);
         storage = new FramedStorage(faults, data, log, ServerClock.system());
         storage.open();
     }
@@ -37,7 +39,7 @@ final class ByteStorageFixture implements StorageFixture {
     @Override
     public Storage reopen() {
         storage.close();
-        faults = new FaultyByteStorage(plugins.get(), damaged);
+        faults = new FaultyByteStorage(plugins.get(), damaged, calls);
         storage = new FramedStorage(faults, data, log, ServerClock.system());
         storage.open();
         return storage;

@@ -172,6 +172,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
     }
 
     @Override
+    public boolean syncsLog() {
+        return given.syncsLog();
+    }
+
+    @Override
     public SnapshotStore snapshots() {
         SnapshotStore snapshots = given.snapshots();
         return new SnapshotStore() {

@@ -107,9 +107,9 @@ public abstract class CrashContract {
     }
 
     private void crash(long seed, int cut, int variant, int cutInRecovery) {
+        CrashWorkload workload = newWorkload(seed);
         try {
             Random random = new Random(seed * 1_000_003 + cut * 31L + variant);
-            CrashWorkload workload = newWorkload(seed);
             SimulatedDisk disk = new SimulatedDisk();
             disk.cutPowerAt(cut);
             runUntilPowerFails(disk, workload);
@@ -122,7 +122,7 @@ public abstract class CrashContract {
             verifyAndGoOn(disk, workload);
             verifyAndGoOn(disk.afterPowerLoss(random), workload);
         } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
+            throw workload.failure(
                     "seed " + seed + ", power cut at call " + cut + ", variant " + variant + ", in recovery "
                             + cutInRecovery,
                     e);
@@ -183,17 +183,17 @@ public abstract class CrashContract {
         for (long seed = 201; seed <= 203; seed++) {
             int calls = callsOf(seed);
             for (int full = 1; full <= calls; full++) {
+                CrashWorkload workload = newWorkload(seed);
                 try {
-                    fillDisk(seed, full);
+                    fillDisk(workload, seed, full);
                 } catch (RuntimeException | AssertionError e) {
-                    throw new AssertionError("seed " + seed + ", disk full at call " + full, e);
+                    throw workload.failure("seed " + seed + ", disk full at call " + full, e);
                 }
             }
         }
     }
 
-    private void fillDisk(long seed, int full) {
-        CrashWorkload workload = newWorkload(seed);
+    private void fillDisk(CrashWorkload workload, long seed, int full) {
         SimulatedDisk disk = new SimulatedDisk();
         disk.failFrom(full);
         Storage storage = newStorage(disk);

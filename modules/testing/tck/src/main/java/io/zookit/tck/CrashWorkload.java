@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** A seeded random sequence of storage calls, with a model of the data that must survive any interruption. */
 final class CrashWorkload {
     private final Random random;
+    private final RecentCalls calls = new RecentCalls();
     private final NavigableMap<Long, byte[]> synced = new TreeMap<>();
     private final NavigableMap<Long, byte[]> pending = new TreeMap<>();
     // The last zxid that a truncation in progress keeps; Long.MAX_VALUE if there is none.
@@ -49,20 +50,28 @@ final class CrashWorkload {
         }
     }
 
+    /** Returns a failure that lists the last calls. */
+    AssertionError failure(String situation, Throwable cause) {
+        return calls.failure(situation, cause);
+    }
+
     private void step(Storage storage) {
         int choice = random.nextInt(100);
         if (choice < 60) {
             write(storage);
         } else if (choice < 70) {
+            calls.add("log.roll()");
             storage.log().roll();
         } else if (choice < 80 && !synced.isEmpty()) {
             cut(storage);
         } else if (choice < 85 && !synced.isEmpty()) {
             purgedBefore = Math.max(purgedBefore, any());
+            calls.add("log.purgeBefore(" + purgedBefore + ")");
             storage.log().purgeBefore(purgedBefore);
         } else if (choice < 93) {
             byte[] next = bytes(random.nextInt(1_500));
             valueBegun = next;
+            calls.add("values.put(epoch, " + next.length + " bytes)");
             storage.values().put("epoch", next);
             value = next;
         } else {
@@ -97,6 +106,7 @@ final class CrashWorkload {
             int size = random.nextInt(30) == 0 ? 10_000 : random.nextInt(1_200);
             pending.put(zxid, transaction(zxid, size));
         }
+        calls.add("log.append of " + pending.keySet() + ", log.sync()");
         pending.forEach(storage.log()::append);
         storage.log().sync();
         synced.putAll(pending);
@@ -108,6 +118,7 @@ final class CrashWorkload {
         if (cutTarget < purgedBefore) {
             cutTarget = synced.lastKey();
         }
+        calls.add("log.truncateAfter(" + cutTarget + ")");
         storage.log().truncateAfter(cutTarget);
         synced.tailMap(cutTarget, false).clear();
         cutTarget = Long.MAX_VALUE;
@@ -115,6 +126,7 @@ final class CrashWorkload {
 
     private void snapshot(Storage storage) {
         snapshotBegun = 1 + (snapshots.isEmpty() ? 0 : snapshots.last());
+        calls.add("snapshots.write(" + snapshotBegun + ")");
         try (SnapshotWriter writer = BlockEncodingWriter.of(storage.snapshots().write(snapshotBegun))) {
             writeSnapshot(snapshotBegun, writer);
         }
@@ -123,7 +135,8 @@ final class CrashWorkload {
             long retainedFrom = snapshots.headSet(snapshots.last()).last();
             // From here on, the older snapshots may or may not exist.
             snapshots.headSet(retainedFrom).clear();
-            assertEquals(retainedFrom, storage.snapshots().retain(2));
+            calls.add("snapshots.retain(2)");
+            assertEquals(retainedFrom, storage.snapshots().retain(2), "the oldest retained snapshot");
         }
     }
 
@@ -146,6 +159,7 @@ final class CrashWorkload {
      * the model to match.
      */
     void verify(Storage storage) {
+        calls.add("read all data");
         verifyLog(storage);
         verifySnapshots(storage);
         byte[] found = storage.values().get("epoch");
@@ -170,8 +184,8 @@ final class CrashWorkload {
             }
         }
         long last = read.isEmpty() ? 0 : read.get(read.size() - 1);
-        assertEquals(last, storage.log().lastZxid());
-        assertEquals(read.isEmpty() ? 0 : read.get(0), storage.log().firstZxid());
+        assertEquals(last, storage.log().lastZxid(), "lastZxid");
+        assertEquals(read.isEmpty() ? 0 : read.get(0), storage.log().firstZxid(), "firstZxid");
         List<Long> whole = read.isEmpty()
                 ? List.of()
                 : List.copyOf(possible.subMap(read.get(0), true, last, true).keySet());

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Injects the faults of a {@link ByteStorageFixture} between the server's formats and a plugin. */
+/** Injects the faults of a {@link ByteStorageFixture} between the server's formats and a plugin, and records the changes. */
 final class FaultyByteStorage implements ByteStorage {
     private final ByteStorage plugin;
+    private final RecentCalls calls;
 
     /** The byte sequences that are read back with a changed byte. They outlive one opening of the storage. */
     private final List<byte[]> damaged;
@@ -19,7 +20,8 @@ final class FaultyByteStorage implements ByteStorage {
     private volatile boolean failing;
     private volatile @Nullable String lastLogBlob;
 
-    FaultyByteStorage(ByteStorage plugin, List<byte[]> damaged) {
+    FaultyByteStorage(ByteStorage plugin, List<byte[]> damaged, RecentCalls calls) {
+        this.calls = calls;
         this.plugin = plugin;
         this.damaged = damaged;
     }
@@ -37,7 +39,9 @@ final class FaultyByteStorage implements ByteStorage {
         String name = lastLogBlob;
         long length = name == null ? 0 : plugin.log().length(name);
         if (name != null && length > 0) {
-            plugin.log().append(name, length, LogRecords.record(random.nextInt(), 1 + random.nextInt(200)));
+            byte[] torn = LogRecords.record(random.nextInt(), 1 + random.nextInt(200));
+            calls.add("log().append(" + name + ", " + length + ", " + torn.length + " bytes)");
+            plugin.log().append(name, length, torn);
         }
     }
 
@@ -65,12 +69,23 @@ final class FaultyByteStorage implements ByteStorage {
 
     @Override
     public void open(Path dataDirectory, Path logDirectory) throws Exception {
+        calls.add("open()");
         plugin.open(dataDirectory, logDirectory);
     }
 
     @Override
     public BlobStore log() {
         return new FaultyBlobs(plugin.log(), true);
+    }
+
+    @Override
+    public boolean syncsLog() {
+        return plugin.syncsLog();
+    }
+
+    @Override
+    public List<Path> permanentFiles() {
+        return plugin.permanentFiles();
     }
 
     @Override
@@ -87,6 +102,7 @@ final class FaultyByteStorage implements ByteStorage {
     @Override
     public void put(String name, byte[] value) throws Exception {
         checkWritable();
+        calls.add("put(" + name + ", " + value.length + " bytes)");
         plugin.put(name, value);
     }
 
@@ -97,6 +113,7 @@ final class FaultyByteStorage implements ByteStorage {
 
     @Override
     public void close() throws Exception {
+        calls.add("close()");
         plugin.close();
     }
 
@@ -107,6 +124,10 @@ final class FaultyByteStorage implements ByteStorage {
         FaultyBlobs(BlobStore blobs, boolean isLog) {
             this.blobs = blobs;
             this.isLog = isLog;
+        }
+
+        private void record(String method, String arguments) {
+            calls.add((isLog ? "log()." : "snapshots().") + method + "(" + arguments + ")");
         }
 
         @Override
@@ -122,6 +143,7 @@ final class FaultyByteStorage implements ByteStorage {
         @Override
         public void append(String name, long offset, byte[] bytes) throws Exception {
             checkWritable();
+            record("append", name + ", " + offset + ", " + bytes.length + " bytes");
             blobs.append(name, offset, bytes);
             if (isLog) {
                 lastLogBlob = name;
@@ -131,6 +153,7 @@ final class FaultyByteStorage implements ByteStorage {
         @Override
         public void sync(String name) throws Exception {
             checkWritable();
+            record("sync", name);
             blobs.sync(name);
         }
 
@@ -142,17 +165,20 @@ final class FaultyByteStorage implements ByteStorage {
         @Override
         public void truncate(String name, long length) throws Exception {
             checkWritable();
+            record("truncate", name + ", " + length);
             blobs.truncate(name, length);
         }
 
         @Override
         public void delete(String name) throws Exception {
             checkWritable();
+            record("delete", name);
             blobs.delete(name);
         }
 
         @Override
         public void reclaimSpace() throws Exception {
+            record("reclaimSpace", "");
             blobs.reclaimSpace();
         }
     }

@@ -459,39 +459,47 @@ public abstract class LogStoreContract extends StorageContract {
             if (seed > 1) {
                 records.truncateAfter(log(), 0);
             }
+            RecentCalls calls = new RecentCalls();
             Random random = new Random(seed);
             for (int step = 0; step < 150; step++) {
                 try {
-                    randomStep(random, crashes);
+                    randomStep(random, crashes, calls);
                 } catch (AssertionError | RuntimeException e) {
-                    throw new AssertionError("seed " + seed + ", step " + step, e);
+                    throw calls.failure("seed " + seed + ", step " + step, e);
                 }
             }
         }
     }
 
-    private void randomStep(Random random, boolean crashes) {
+    private void randomStep(Random random, boolean crashes, RecentCalls calls) {
         int choice = random.nextInt(100);
         if (choice < 70) {
             long zxid = records.lastZxid() + (random.nextInt(10) == 0 ? NEXT_EPOCH : 1);
             int count = 1 + random.nextInt(5);
+            calls.add("append of " + zxid + " to " + (zxid + count - 1) + ", sync()");
             for (int i = 0; i < count; i++) {
                 records.append(log(), zxid + i, random.nextInt(900));
             }
             records.sync(log());
         } else if (choice < 78) {
+            calls.add("roll()");
             log().roll();
         } else if (choice < 83) {
-            records.truncateAfter(log(), records.zxidAt(random.nextDouble()));
+            long zxid = records.zxidAt(random.nextDouble());
+            calls.add("truncateAfter(" + zxid + "), read");
+            records.truncateAfter(log(), zxid);
             records.assertEndOf(log());
         } else if (choice < 88) {
             long zxid = records.zxidAt(random.nextDouble());
+            calls.add("purgeBefore(" + zxid + ")");
             log().purgeBefore(zxid);
             records.purgedBefore(zxid);
         } else if (choice < 94) {
+            calls.add("close(), open(), read");
             fixture().reopen();
             records.assertEndOf(log());
         } else if (crashes) {
+            calls.add("append of " + (records.lastZxid() + 1) + ", crash, open(), read");
             records.append(log(), records.lastZxid() + 1, random.nextInt(3_000));
             fixture().crash();
             records.settle(log());

@@ -183,6 +183,7 @@ public abstract class SessionExpiryContract {
     /** A random sequence of operations, checked against a simple model that stores each session's deadline. */
     private final class History {
         private final long seed;
+        private final RecentCalls calls = new RecentCalls();
         private final Random random;
         private final SessionExpiry expiry = create();
         private final Map<Long, Long> timeouts = new HashMap<>();
@@ -194,16 +195,26 @@ public abstract class SessionExpiryContract {
         }
 
         void run() {
+            try {
+                runSteps();
+            } catch (AssertionError | RuntimeException e) {
+                throw calls.failure("seed " + seed, e);
+            }
+        }
+
+        private void runSteps() {
             for (int step = 0; step < 5_000; step++) {
                 long id = random.nextInt(50);
                 switch (random.nextInt(10)) {
                     case 0 -> {
+                        calls.add("remove(" + id + ")");
                         expiry.remove(id);
                         timeouts.remove(id);
                     }
-                    case 1 -> check("seed " + seed + " step " + step);
+                    case 1 -> check("step " + step);
                     default -> {
                         int timeout = 1 + random.nextInt(20_000);
+                        calls.add("touch(" + id + ", " + timeout + ", " + now + ")");
                         expiry.touch(id, timeout, now);
                         timeouts.put(id, now + timeout);
                     }
@@ -213,6 +224,7 @@ public abstract class SessionExpiryContract {
         }
 
         private void check(String at) {
+            calls.add("expire at " + now);
             for (long id : expired(expiry, now)) {
                 Long timeout = timeouts.remove(id);
                 assertTrue(timeout != null && timeout <= now, at + ": session " + id + " is alive or gone");
@@ -224,7 +236,7 @@ public abstract class SessionExpiryContract {
                 assertDeadline(entry.getValue(), deadline);
                 next = Math.min(next, deadline);
             }
-            assertEquals(next, expiry.nextDeadlineMillis(), at);
+            assertEquals(next, expiry.nextDeadlineMillis(), at + ": nextDeadlineMillis");
         }
     }
 }

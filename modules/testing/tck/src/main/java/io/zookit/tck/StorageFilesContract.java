@@ -39,6 +39,8 @@ public abstract class StorageFilesContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
 
+    private static final String NATIVE_HINT =
+            "if the engine syncs in native code, as SQLite and RocksDB do, override syncsInNativeCode() in this test";
     private static final int SEEDS = 2;
     private static final int STEPS = 20;
     private static final int STATES_MAX = 30;
@@ -160,15 +162,14 @@ public abstract class StorageFilesContract {
         for (long seed = 1; seed <= (syncsInNativeCode() ? NATIVE_KILLS : KILLS); seed++) {
             Path place = newPlace("killed-" + seed);
             int begun = runUntilKilled(place, seed, 1 + new Random(seed).nextInt(CALLS_BEFORE_KILL_MAX));
+            CrashWorkload workload = InterruptedWorkload.after(seed, STEPS_UNTIL_KILL, begun - 1);
             try (Storage storage = newStorage(place)) {
                 storage.open();
-                CrashWorkload workload = InterruptedWorkload.after(seed, STEPS_UNTIL_KILL, begun - 1);
                 workload.verify(storage);
                 workload.run(storage, 2);
                 workload.verify(storage);
             } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError(
-                        "after a kill during call " + begun + " of seed " + seed + ": " + e.getMessage(), e);
+                throw workload.failure("after a kill during call " + begun + " of seed " + seed, e);
             }
             DirectoryFixture.delete(place);
         }
@@ -219,7 +220,7 @@ public abstract class StorageFilesContract {
                         cuts)) {
                     assertTrue(process.run(StorageProcess.OPEN), "the storage's process has failed; see its output");
                 }
-                assertTrue(cuts.states > STEPS / 2, "only " + cuts.states + " states were tried");
+                assertTrue(cuts.states > STEPS / 2, "only " + cuts.states + " states were tried; " + NATIVE_HINT);
             }
         }
     }
@@ -249,17 +250,17 @@ public abstract class StorageFilesContract {
             states++;
             Path left = directory.resolve("left-" + seed + "-" + states);
             folder.survive(left, random);
+            CrashWorkload workload = InterruptedWorkload.after(seed, STEPS, callsReturned);
             try (Storage storage = newStorage(left)) {
                 storage.open();
-                CrashWorkload workload = InterruptedWorkload.after(seed, STEPS, callsReturned);
                 workload.verify(storage);
                 workload.run(storage, 2);
             } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError(
+                throw workload.failure(
                         "after a loss of power " + (callsBegun > callsReturned ? "during" : "after") + " call "
                                 + callsBegun
-                                + " of seed " + seed + ": " + e.getMessage() + "; not forced at that moment: "
-                                + folder.unforced(),
+                                + " of seed " + seed + " (not forced at that moment: " + folder.unforced() + "; "
+                                + NATIVE_HINT + ")",
                         e);
             }
             DirectoryFixture.delete(left);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.IncompleteExecutionException;
 
 /**
- * Applies a timeout to each contract test. If the implementation hangs, throws or unexpectedly returns {@code null},
+ * Applies a timeout to each contract test. If the implementation breaks a rule, hangs, throws or unexpectedly returns {@code null},
  * the test fails with a message that names the rule. Tests that a plugin author adds are not affected.
  */
 final class TimeLimitedContract implements InvocationInterceptor {
@@ -103,9 +103,12 @@ final class TimeLimitedContract implements InvocationInterceptor {
                 where);
     }
 
-    /** Returns the failure to report. Assertion failures and skipped tests are passed on. */
+    /** Returns the failure to report. Skipped tests are passed on. */
     private static Throwable judged(String rule, Throwable failure) {
-        if (failure instanceof AssertionError || failure instanceof IncompleteExecutionException) {
+        if (failure instanceof AssertionError) {
+            return new AssertionError(rule + RecentCalls.reason(failure), failure);
+        }
+        if (failure instanceof IncompleteExecutionException) {
             return failure;
         }
         boolean nullAnswer = failure instanceof NullPointerException

@@ -115,15 +115,15 @@ class TimeLimitedContractTest {
     }
 
     @Test
-    void assertionFailuresPropagateUnchanged() {
+    void anAssertionFailureNamesTheRuleAndASkipIsUnchanged() {
         AssertionError thrown = new AssertionError("said");
-        assertSame(
-                thrown,
-                assertThrows(
-                        AssertionError.class,
-                        () -> keep(USUAL, () -> {
-                            throw thrown;
-                        })));
+        AssertionError failure = assertThrows(
+                AssertionError.class,
+                () -> keep(USUAL, () -> {
+                    throw thrown;
+                }));
+        assertEquals(NAMED + "said", failure.getMessage());
+        assertSame(thrown, failure.getCause());
         TestAbortedException skipped = new TestAbortedException("skipped");
         assertSame(
                 skipped,

@@ -19,9 +19,6 @@ final class JournalStorage implements ByteStorage {
         data = dataDirectory;
         log = new FileBlobs(logDirectory);
         snapshots = new FileBlobs(dataDirectory);
-        // A killed process may have created, renamed or deleted a file without syncing its directory.
-        log.syncDirectory();
-        snapshots.syncDirectory();
     }
 
     @Override
@@ -34,7 +31,7 @@ final class JournalStorage implements ByteStorage {
         return snapshots;
     }
 
-    /** Optional, like {@link #put}: by default, values are blobs. That choice cannot change once data exists. */
+    /** Optional, like {@link #put}: by default, values are blobs. That choice is part of the stored format. */
     @Override
     public byte[] get(String name) throws IOException {
         try {

@@ -1,6 +1,7 @@
 package io.zookit.spi.storage;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public interface ByteStorage {
     /**
      * Opens or creates the data, and makes what a killed process has left durable. Called once, before any other method.
-     * All data must be in these two directories, which exist and belong to this plugin. The server keeps lock files there.
+     * All data must be in these two directories, which exist and belong to this plugin. The server keeps lock files there,
+     * and may add a subdirectory with old data. It syncs both directories after this call.
      *
      * @param dataDirectory for the snapshots and the values; a subdirectory of {@code dataDir}
      * @param logDirectory for the log; a subdirectory of {@code dataLogDir}, which may be on a faster volume
@@ -26,6 +28,20 @@ public interface ByteStorage {
     /** Returns the store for the segments of the log. Every write of a client waits for one append and one sync there. */
     BlobStore log();
 
+    /** Like {@link Storage#syncsLog}. May be called at any time. The snapshots and the values must be synced regardless. */
+    default boolean syncsLog() {
+        return true;
+    }
+
+    /**
+     * Returns the files that the engine neither deletes nor replaces while it is open, such as its databases. Called once, after
+     * {@link #open}; a file that does not exist then is ignored. If one disappears, the server acknowledges no further write.
+     * Without this list, it notices only that a directory has lost all its files.
+     */
+    default List<Path> permanentFiles() {
+        return List.of();
+    }
+
     /** Returns the store for the snapshots. */
     BlobStore snapshots();
 
@@ -33,7 +49,7 @@ public interface ByteStorage {
      * Returns a value, or {@code null} if it was never written. The name consists of letters.
      *
      * <p>By default, values are small blobs in {@link #snapshots}. Override both this method and {@link #put}, or neither.
-     * Either choice is part of the storage's format, so it cannot change once data exists.
+     * Either choice is part of the storage's format: the server refuses data whose values the plugin would not find.
      */
     default byte @Nullable [] get(String name) throws Exception {
         return new BlobValue(snapshots(), name).read();

@@ -35,6 +35,11 @@ public interface ForwardingStorage extends Storage {
     }
 
     @Override
+    default boolean syncsLog() {
+        return wrapped().syncsLog();
+    }
+
+    @Override
     default SnapshotStore snapshots() {
         return wrapped().snapshots();
     }

@@ -44,6 +44,14 @@ public interface Storage extends AutoCloseable {
     /** Returns the transaction log. */
     TransactionLog log();
 
+    /**
+     * Returns false if a setting has turned off the syncs of the log. The server then accepts a log that has lost its end in
+     * a power failure, which otherwise counts as damage. The storage need not be open, and its views return the same result.
+     */
+    default boolean syncsLog() {
+        return true;
+    }
+
     /** Returns the snapshot store. */
     SnapshotStore snapshots();
 

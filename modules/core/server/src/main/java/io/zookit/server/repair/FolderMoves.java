@@ -68,10 +68,12 @@ final class FolderMoves {
         return String.valueOf(path.getFileName());
     }
 
-    /** Only the standard storages and the directory of a codec are known to tolerate a subdirectory. */
+    /** Only the standard storages, byte storages and the directory of a codec are known to tolerate a subdirectory. */
     private static boolean canKeepOldData(Path path) {
         return Files.isDirectory(path)
-                && (StoredData.isStandardFolder(path) || name(path).contains("+"));
+                && (StoredData.isStandardFolder(path)
+                        || name(path).contains("+")
+                        || Files.exists(path.resolve(StorageAdapters.LOCK_FILE)));
     }
 
     /** Returns why a path cannot be set aside, as a phrase without paths. */
@@ -80,9 +82,21 @@ final class FolderMoves {
                 || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
             return Optional.of("the storage directory or its parent is not writable");
         }
-        return canKeepOldData(path) || !staysInPlace(path)
-                ? Optional.empty()
-                : Optional.of("the storage directory is a symbolic link or a mount point");
+        if (canKeepOldData(path) || !staysInPlace(path)) {
+            return Optional.empty();
+        }
+        if (!Files.isDirectory(path)) {
+            return Optional.of("a file of the storage is a symbolic link");
+        }
+        return DirectorySite.lackOfSpace("the parent of the storage directory", path.resolveSibling(""), bytesIn(path));
+    }
+
+    private static long bytesIn(Path path) throws IOException {
+        long bytes = Files.size(path);
+        for (Path entry : content(path)) {
+            bytes += Files.isSymbolicLink(entry) ? 0 : bytesIn(entry);
+        }
+        return bytes;
     }
 
     /** A symbolic link stays too, because the new data would otherwise be on another volume. */
@@ -122,7 +136,7 @@ final class FolderMoves {
                 || !Directories.list(folder.resolve(name + UNFINISHED)).isEmpty();
     }
 
-    /** Moves a path into a new directory beside it, or else its content into one inside it. Returns the new place. */
+    /** Moves a path into a new directory beside it, or else only its content, inside it if possible. Returns the new place. */
     static Path setAside(Path path, String name) throws IOException {
         if (staysInPlace(path)) {
             return setContentAside(path, name);
@@ -135,7 +149,7 @@ final class FolderMoves {
             // An empty subdirectory would count as a repair.
             var unused = subdirectory.toFile().delete();
             // An overlay file system cannot rename the directories of its lower layer.
-            if (failure instanceof AtomicMoveNotSupportedException && canKeepOldData(path)) {
+            if (failure instanceof AtomicMoveNotSupportedException && Files.isDirectory(path)) {
                 return setContentAside(path, name);
             }
             throw failure;
@@ -149,7 +163,15 @@ final class FolderMoves {
         for (Path entry : content(folder)) {
             rename(entry, unfinished.resolve(name(entry)));
         }
-        return rename(unfinished, folder.resolve(name));
+        if (canKeepOldData(folder)) {
+            return rename(unfinished, folder.resolve(name));
+        }
+        Path outside = folder.resolveSibling(name);
+        Directories.create(outside);
+        Path copy = outside.resolve(name(folder) + UNFINISHED);
+        install(unfinished, copy);
+        Directories.force(folder);
+        return rename(copy, outside.resolve(name(folder)));
     }
 
     /** Moves new data to its place, which may be an existing directory on another volume. The snapshots go last. */

@@ -92,6 +92,11 @@ public final class EncodedStorage implements Storage {
     }
 
     @Override
+    public boolean syncsLog() {
+        return stored.syncsLog();
+    }
+
+    @Override
     public SnapshotStore snapshots() {
         return parts().snapshots();
     }

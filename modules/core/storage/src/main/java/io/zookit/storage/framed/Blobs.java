@@ -3,10 +3,12 @@ package io.zookit.storage.framed;
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,9 +18,9 @@ import java.util.regex.Pattern;
  *
  * @param hasGarbage whether a blob has been deleted since the space was last reclaimed
  */
-record Blobs(BlobStore store, PluginCalls calls, AtomicBoolean hasGarbage) {
+record Blobs(BlobStore store, PluginCalls calls, Tombstones tombstones, AtomicBoolean hasGarbage) {
     Blobs(BlobStore store, PluginCalls calls) {
-        this(store, calls, new AtomicBoolean());
+        this(store, calls, new Tombstones(store, calls), new AtomicBoolean());
     }
     /**
      * Returns a match for each name that starts with a prefix. Ignores a valid name with a suffix such as {@code .sha256}.
@@ -27,7 +29,7 @@ record Blobs(BlobStore store, PluginCalls calls, AtomicBoolean hasGarbage) {
      */
     List<Matcher> list(String prefix, Pattern form) {
         List<Matcher> found = new ArrayList<>();
-        for (String name : calls.read("list the blobs", () -> List.copyOf(store.names()))) {
+        for (String name : tombstones.visibleNames()) {
             Matcher match = form.matcher(name);
             if (match.matches()) {
                 found.add(match);
@@ -45,12 +47,24 @@ record Blobs(BlobStore store, PluginCalls calls, AtomicBoolean hasGarbage) {
         return calls.read("measure " + name, () -> store.length(name));
     }
 
+    /** Returns the length, or 0 if the blob is damaged, which must not prevent its purge. */
+    long lengthIfIntact(String name) {
+        try {
+            return length(name);
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
+            return 0;
+        }
+    }
+
     byte[] read(String name, long offset) {
         return calls.read("read " + name, () -> Objects.requireNonNull(store.read(name, offset), "read returned null"));
     }
 
     /** Appends one frame, and returns the new length of the blob. */
     long append(String name, long offset, ByteBuffer payload) {
+        if (offset == 0) {
+            tombstones.release(name);
+        }
         byte[] frame = Frame.encode(name, offset, payload);
         calls.write("append to " + name, () -> store.append(name, offset, frame));
         return offset + frame.length;
@@ -76,11 +90,20 @@ record Blobs(BlobStore store, PluginCalls calls, AtomicBoolean hasGarbage) {
 
     /** Deletes a blob that no restart needs. Its damage must therefore not prevent one. */
     void purge(String name) {
-        calls.run("delete " + name, () -> store.delete(name));
+        tombstones.purge(name);
         hasGarbage.set(true);
     }
 
+    /** Frees as much space as possible, and then throws if a purged blob remains. */
     void reclaimSpace() {
+        Optional<StorageException> remaining = tombstones.retry(() -> hasGarbage.set(true));
+        compact();
+        if (remaining.isPresent()) {
+            throw remaining.get();
+        }
+    }
+
+    private void compact() {
         if (!hasGarbage.getAndSet(false)) {
             return;
         }
@@ -89,6 +112,34 @@ record Blobs(BlobStore store, PluginCalls calls, AtomicBoolean hasGarbage) {
         } catch (StorageException failure) {
             hasGarbage.set(true);
             throw failure;
+        }
+    }
+
+    /** Returns the blobs that the server has written. A store may also list other files. */
+    List<String> ownNames() {
+        return tombstones.visibleNames().stream()
+                .filter(name -> name.matches("(log|snapshot|tail|left|value)(\\.[0-9a-f]+){2,3}"))
+                .toList();
+    }
+
+    void copyTo(Blobs target) {
+        List<String> names = new ArrayList<>(ownNames());
+        // One store may serve both the log and the snapshots.
+        names.removeAll(target.ownNames());
+        for (String name : names) {
+            long length = 0;
+            while (true) {
+                long offset = length;
+                byte[] part = read(name, offset);
+                if (part.length == 0) {
+                    break;
+                }
+                target.calls.write("append to " + name, () -> target.store.append(name, offset, part));
+                length += part.length;
+            }
+            if (length > 0) {
+                target.sync(name);
+            }
         }
     }
 

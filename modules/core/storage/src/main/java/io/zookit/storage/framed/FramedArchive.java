@@ -57,7 +57,7 @@ final class FramedArchive implements StorageArchive, StorageInventory {
     public List<Long> logBytes(List<Long> firstZxids) {
         return firstZxids.stream()
                 .map(zxid -> Optional.ofNullable(index.all().get(zxid))
-                        .map(segment -> log.length(segment.name()))
+                        .map(segment -> log.lengthIfIntact(segment.name()))
                         .orElse(0L))
                 .toList();
     }
@@ -74,6 +74,7 @@ final class FramedArchive implements StorageArchive, StorageInventory {
 
     @Override
     public void reclaimSpace() {
+        log.calls().verifyFiles().run();
         try {
             log.reclaimSpace();
         } finally {

@@ -14,6 +14,7 @@ import io.zookit.storage.format.SnapshotSerializer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class FramedSnapshots implements SnapshotStore {
     /** Deletes a snapshot that was interrupted. */
     void deleteUnfinished() {
         if (!unfinished.isEmpty()) {
-            blobs.delete(unfinished);
+            blobs.purge(unfinished);
         }
     }
 
@@ -98,7 +99,7 @@ final class FramedSnapshots implements SnapshotStore {
     }
 
     long bytes(long zxid) {
-        return find(zxid).map(blob -> blobs.length(blob.name())).orElse(0L);
+        return find(zxid).map(blob -> blobs.lengthIfIntact(blob.name())).orElse(0L);
     }
 
     @Override
@@ -152,7 +153,10 @@ final class FramedSnapshots implements SnapshotStore {
 
     @Override
     public boolean deleteAfter(long zxid) {
-        zxids().stream().filter(newer -> newer > zxid).forEach(this::delete);
+        // An earlier release ignores tombstones, and would recover from such a snapshot.
+        List<Blob> newestFirst = new ArrayList<>(complete());
+        Collections.reverse(newestFirst);
+        newestFirst.stream().filter(blob -> blob.zxid() > zxid).forEach(blob -> blobs.delete(blob.name()));
         return true;
     }
 
@@ -167,7 +171,7 @@ final class FramedSnapshots implements SnapshotStore {
     private void deleteBefore(long zxid, long millis) {
         for (Blob blob : complete()) {
             if (blob.zxid() == zxid && blob.millis() < millis) {
-                blobs.delete(blob.name());
+                blobs.purge(blob.name());
             }
         }
     }
@@ -208,7 +212,7 @@ final class FramedSnapshots implements SnapshotStore {
         public void close() {
             if (!ended) {
                 ended = true;
-                blobs.delete(blob.name());
+                blobs.purge(blob.name());
             }
         }
     }

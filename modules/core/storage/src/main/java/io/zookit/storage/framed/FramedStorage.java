@@ -31,25 +31,34 @@ public final class FramedStorage implements Storage {
     private final ServerClock clock;
     private final List<String> repairs = new CopyOnWriteArrayList<>();
     private final Consumer<CorruptStorageException> onDamagedWrite;
+    private final Runnable verifyFiles;
     private boolean needsClosing;
     private boolean writable;
     private volatile @Nullable FramedArchive archive;
     private volatile @Nullable Parts parts;
 
-    private record Parts(FramedLog log, FramedSnapshots snapshots, ValueStore values) {}
+    private record Parts(
+            FramedLog log, FramedSnapshots snapshots, ChecksummedValues values, Blobs logBlobs, Blobs dataBlobs) {}
 
     /** Creates the unopened storage. The plugin receives the two directories. */
     public FramedStorage(ByteStorage plugin, Path data, Path logDirectory, ServerClock clock) {
-        this(plugin, data, logDirectory, clock, damage -> {});
+        this(plugin, data, logDirectory, clock, damage -> {}, () -> {});
     }
 
-    /** @param onDamagedWrite receives the damage that the engine reports during a write */
+    /**
+     * Creates the unopened storage, with callbacks.
+     *
+     * @param onDamagedWrite receives the damage that the engine reports during a write
+     * @param verifyFiles runs after each write and periodically, and throws if the engine has lost its files
+     */
     public FramedStorage(
             ByteStorage plugin,
             Path data,
             Path logDirectory,
             ServerClock clock,
-            Consumer<CorruptStorageException> onDamagedWrite) {
+            Consumer<CorruptStorageException> onDamagedWrite,
+            Runnable verifyFiles) {
+        this.verifyFiles = verifyFiles;
         this.onDamagedWrite = onDamagedWrite;
         this.plugin = plugin;
         this.guard = new CallGuard(plugin.getClass().getClassLoader());
@@ -74,20 +83,40 @@ public final class FramedStorage implements Storage {
 
     /** Opens the engine, and leaves an incomplete write in place. {@link #open} may follow. */
     public synchronized void openForReading() {
-        PluginCalls inData = new PluginCalls(plugin, guard, data, onDamagedWrite);
+        PluginCalls inData = new PluginCalls(plugin, guard, data, onDamagedWrite, verifyFiles);
         needsClosing = true;
         inData.run("open the storage", () -> plugin.open(data, logDirectory));
-        ValueStore values = new ChecksummedValues(plugin, inData);
+        ChecksummedValues values = new ChecksummedValues(plugin, inData);
         Blobs segments = new Blobs(
-                inData.read("get the log", plugin::log), new PluginCalls(plugin, guard, logDirectory, onDamagedWrite));
+                inData.read("get the log", plugin::log),
+                new PluginCalls(plugin, guard, logDirectory, onDamagedWrite, verifyFiles));
         // A failed snapshot does not stop the server, so it must not keep the server from starting either.
-        PluginCalls snapshotCalls = new PluginCalls(plugin, guard, data, damage -> {});
-        FramedSnapshots snapshots = new FramedSnapshots(
-                new Blobs(inData.read("get the snapshots", plugin::snapshots), snapshotCalls), values, clock, repairs);
+        PluginCalls snapshotCalls = new PluginCalls(plugin, guard, data, damage -> {}, verifyFiles);
+        Blobs dataBlobs = new Blobs(inData.read("get the snapshots", plugin::snapshots), snapshotCalls);
+        FramedSnapshots snapshots = new FramedSnapshots(dataBlobs, values, clock, repairs);
         // Even if the log turns out to be corrupt, a member needs its epochs, and a salvage needs the intact records.
         LogIndex index = new LogIndex();
         archive = new FramedArchive(segments, index, snapshots, values);
-        parts = new Parts(new FramedLog(segments, index, repairs), snapshots, values);
+        parts = new Parts(new FramedLog(segments, index, repairs), snapshots, values, segments, dataBlobs);
+    }
+
+    /** Returns {@link ByteStorage#permanentFiles} of the open engine. */
+    public List<Path> permanentFiles() {
+        return parts().dataBlobs().calls().read("list the permanent files", () -> List.copyOf(plugin.permanentFiles()));
+    }
+
+    /** Returns whether the engine lists any blob for one of its two directories. */
+    public boolean hasBlobs(Path directory) {
+        return !(directory.equals(data) ? parts().dataBlobs() : parts().logBlobs())
+                .ownNames()
+                .isEmpty();
+    }
+
+    /** Copies the data to an open, empty storage, which must be closed next. No thread may be writing. */
+    public void copyTo(FramedStorage target) {
+        parts().logBlobs().copyTo(target.parts().logBlobs());
+        parts().dataBlobs().copyTo(target.parts().dataBlobs());
+        parts().values().copyTo(target.values());
     }
 
     private Parts parts() {
@@ -116,6 +145,11 @@ public final class FramedStorage implements Storage {
     @Override
     public TransactionLog log() {
         return parts().log();
+    }
+
+    @Override
+    public boolean syncsLog() {
+        return plugin.syncsLog();
     }
 
     @Override

@@ -15,9 +15,14 @@ import java.util.stream.Stream;
  * Calls a {@link ByteStorage} through a {@link CallGuard}, and turns its failures into storage exceptions. Thread-safe.
  *
  * @param onDamagedWrite receives the damage that the engine reports during a write
+ * @param verifyFiles runs after each write, and throws if that has gone to deleted files
  */
 record PluginCalls(
-        ByteStorage plugin, CallGuard guard, Path location, Consumer<CorruptStorageException> onDamagedWrite) {
+        ByteStorage plugin,
+        CallGuard guard,
+        Path location,
+        Consumer<CorruptStorageException> onDamagedWrite,
+        Runnable verifyFiles) {
     private static final int CAUSES_MAX = 16;
 
     /** A call without a result. */
@@ -45,6 +50,7 @@ record PluginCalls(
             onDamagedWrite.accept(damage);
             throw damage;
         }
+        verifyFiles.run();
     }
 
     /** Makes a call that may write, so that only the engine can declare damage. Unlike {@link #write}, it does not record it. */

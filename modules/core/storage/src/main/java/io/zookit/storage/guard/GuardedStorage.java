@@ -86,6 +86,11 @@ public final class GuardedStorage implements Storage {
     }
 
     @Override
+    public boolean syncsLog() {
+        return guard.callAnyTime(given::syncsLog);
+    }
+
+    @Override
     public SnapshotStore snapshots() {
         return new Snapshots(part(guard.call(given::snapshots), "snapshots"), guard, reads);
     }

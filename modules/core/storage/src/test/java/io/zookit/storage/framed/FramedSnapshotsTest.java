@@ -8,7 +8,6 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.MemoryByteStorage;
 import io.zookit.storage.SampleSnapshot;
 import java.nio.ByteBuffer;
@@ -57,18 +56,19 @@ class FramedSnapshotsTest {
     }
 
     @Test
-    void anUnfinishedSnapshotThatCannotBeDeletedDoesNotPreventARestart() {
+    void anUnfinishedSnapshotThatCannotBeDeletedPreventsNeitherARestartNorTheNextSnapshot() {
         SampleSnapshot.write(storage, 1);
         SnapshotWriter writer = snapshots.write(2);
         SampleSnapshot.writeContent(writer, 2);
         bytes.failPurges(new ZipException("bad page"));
-        assertThrows(StorageException.class, writer::close);
+        writer.close();
 
         Storage restarted = bytes.openFramed();
         assertEquals(List.of(1L), restarted.snapshots().zxids());
 
-        bytes.failPurges(null);
         SampleSnapshot.write(restarted, 3);
+        bytes.failPurges(null);
+        restarted.inventory().orElseThrow().reclaimSpace();
         assertEquals(List.of(3L, 1L), restarted.snapshots().zxids());
         assertEquals(2, blobs().size());
     }

@@ -1,12 +1,16 @@
 package io.zookit.storage.framed;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Acl;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.BlobStore;
+import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotSink;
@@ -19,10 +23,13 @@ import io.zookit.storage.MemoryByteStorage;
 import io.zookit.storage.SampleSnapshot;
 import io.zookit.wire.BlockEncoder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The corruption that the server's formats detect, and the log across several segments. */
 class FramedStorageTest {
@@ -91,7 +98,7 @@ class FramedStorageTest {
         }
         int shutdownMarkBytes = 13;
         for (String name : bytes.names().stream()
-                .filter(name -> !name.endsWith("unfinishedSnapshot"))
+                .filter(name -> !name.endsWith("unfinishedSnapshot") && !name.equals("values.custom"))
                 .toList()) {
             long length = bytes.length(name) - (name.equals("log.7.6") ? shutdownMarkBytes : 0);
             for (int offset = 0; offset < length; offset++) {
@@ -198,6 +205,83 @@ class FramedStorageTest {
                             name + " in " + MemoryByteStorage.DIRECTORY + " was not written by this storage"),
                     message);
             bytes.delete(name);
+        }
+    }
+
+    @Test
+    void blobsThatCannotBeDeletedAreHiddenAndReportedUntilARetrySucceeds() {
+        try (Storage storage = open()) {
+            writeThreeSegments(storage);
+            SampleSnapshot.write(storage, 3);
+            bytes.failPurges(new ZipException("bad page"));
+            storage.inventory().orElseThrow().deleteSnapshot(3);
+            storage.log().purgeBefore(4);
+            assertThrows(CorruptStorageException.class, storage.inventory().orElseThrow()::reclaimSpace);
+            bytes.failPurges(null);
+            storage.log().purgeBefore(7);
+            assertEquals(List.of("deleted.log.1.0", "log.1.0", "log.7.6"), blobs());
+        }
+        try (Storage storage = open()) {
+            assertEquals(7, storage.log().firstZxid());
+            assertEquals(List.of(), storage.snapshots().zxids());
+            storage.inventory().orElseThrow().reclaimSpace();
+            assertEquals(List.of("log.7.6"), blobs());
+        }
+    }
+
+    private List<String> blobs() {
+        return bytes.names().stream().filter(name -> name.contains("log.")).toList();
+    }
+
+    @Test
+    void theNameOfAHiddenBlobCanBeUsedAgain() {
+        try (Storage storage = open()) {
+            writeThreeSegments(storage);
+            bytes.failPurges(new IOException("busy"));
+            storage.log().purgeBefore(4);
+            bytes.failPurges(null);
+            records.truncateAfter(storage.log(), 0);
+            records.write(storage.log(), 1, 2, 9);
+            storage.inventory().orElseThrow().reclaimSpace();
+        }
+        try (Storage storage = open()) {
+            records.assertIn(storage.log());
+        }
+    }
+
+    private record WithDefaultValues(BlobStore log, BlobStore snapshots) implements ByteStorage {
+        @Override
+        public void open(Path dataDirectory, Path logDirectory) {}
+
+        @Override
+        public void close() {}
+    }
+
+    private Storage framed(boolean overrides) {
+        return overrides
+                ? bytes.framed()
+                : new FramedStorage(
+                        new WithDefaultValues(bytes, bytes),
+                        MemoryByteStorage.DIRECTORY,
+                        MemoryByteStorage.DIRECTORY,
+                        ServerClock.system());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, none", "true, value.epoch", "true, values.custom"})
+    void aPluginThatHasChangedGetAndPutIsRefused(boolean overrode, String unlisted) {
+        try (Storage storage = framed(overrode)) {
+            storage.open();
+            storage.values().put("epoch", new byte[] {1});
+        }
+        bytes.delete(unlisted);
+        try (Storage changed = framed(!overrode)) {
+            StorageException refusal = assertThrows(StorageException.class, changed::open);
+            assertFalse(refusal.isDamage());
+            assertTrue(refusal.getMessage().contains("get and put"), refusal::getMessage);
+        }
+        try (Storage original = framed(overrode)) {
+            assertDoesNotThrow(original::open);
         }
     }
 }

@@ -70,6 +70,11 @@ public final class WitnessedStorage implements Storage, TransactionLog, Snapshot
     }
 
     @Override
+    public boolean syncsLog() {
+        return storage.syncsLog();
+    }
+
+    @Override
     public SnapshotStore snapshots() {
         return this;
     }
