@@ -137,7 +137,9 @@ class TimeLimitedContractTest {
     @Test
     void exporterWithoutExpectedMetricsFails() {
         AssertionError failure = assertThrows(AssertionError.class, () -> keep(USUAL, () -> "nothing"));
-        assertTrue(String.valueOf(failure.getMessage()).startsWith("first_gauge is not in what was exported"), "why");
+        assertTrue(
+                String.valueOf(failure.getMessage()).startsWith(NAMED + "first_gauge is not in what was exported"),
+                "why");
     }
 
     @Test
