@@ -8,6 +8,7 @@ import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.stage.accept.ClientPort;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.log.LogQueue;
+import io.zookit.pipeline.stage.log.LogThread;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.pipeline.thread.StateThread;
@@ -45,6 +46,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private final Member member;
     private final PipelineParts parts;
     private final StateThread stateThread;
+    private final LogThread logThread;
     private final LogQueue log;
     private final CommitStage commit;
     private final OutstandingProposals proposals;
@@ -59,11 +61,6 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     /** Set by {@link #sessionFencingEnabled} for the next role. */
     private OptionalLong previousEpoch = OptionalLong.empty();
-    /**
-     * The newest zxid sent to the log. It may be too high after the log is replaced, which is harmless because later
-     * transactions have a newer epoch.
-     */
-    private long loggedZxid;
 
     /** The number of transactions that {@link #logDeferred} has delivered and {@link #log} has not received yet. */
     private int deferred;
@@ -76,7 +73,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
             Member member,
             PipelineParts parts,
             StateThread stateThread,
-            LogQueue log,
+            LogThread logThread,
             CommitStage commit,
             OutstandingProposals proposals,
             MemoryAccount memory,
@@ -86,7 +83,8 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         this.member = member;
         this.parts = parts;
         this.stateThread = stateThread;
-        this.log = log;
+        this.logThread = logThread;
+        this.log = logThread.queue();
         this.commit = commit;
         this.proposals = proposals;
         this.memory = memory;
@@ -97,7 +95,6 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         this.dispatch = new InlineDispatchPolicy(stateThread.executor());
 
         this.unchargedBytesMax = memory.budget().replicationBytes() / 4;
-        this.loggedZxid = proposals.lastZxid();
         snapshots.suspend();
     }
 
@@ -129,7 +126,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
                 }
             });
         } else if (before != Role.LOOKING) {
-            long logged = loggedZxid;
+            long logged = commit.loggedZxid();
             AtomicBoolean ended = new AtomicBoolean();
             tasks.addAndSchedule(() -> member.roles.end(committed, logged, () -> ended.set(true)));
             snapshots.suspend();
@@ -144,7 +141,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     }
 
     private void received(long zxid, byte[] record) {
-        loggedZxid = zxid;
+        commit.logging(zxid);
         if (role != Role.LEADING) {
             long before = receivedBytes;
             if (before - takenBytes.get() > unchargedBytesMax) {
@@ -194,6 +191,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     }
 
     @Override
+    public void storageFailed() {
+        logThread.discardTransactions();
+    }
+
+    @Override
     public void inBackground(Runnable work) {
         member.bookkeeping.add(work);
     }
@@ -227,7 +229,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void truncated(long lastZxid) {
-        loggedZxid = lastZxid;
+        commit.truncated(lastZxid);
         tasks.addAndSchedule(() -> member.reloader.truncated(lastZxid));
     }
 

@@ -217,7 +217,7 @@ public final class Member implements Replication {
                 this,
                 parts,
                 core.stateThread,
-                core.log.queue(),
+                core.log,
                 core.commit,
                 core.proposals,
                 core.memory,

@@ -1,5 +1,6 @@
 package io.zookit.operator;
 
+import io.zookit.model.Txn;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.CloseSessionOperation;
@@ -119,7 +120,7 @@ final class SnapshotRestorer {
                     facts.state().pending(),
                     COMPARISONS_PER_TASK,
                     proposals::hasCredit,
-                    txn -> propose.propose(propose.nextHeader(0, 0), txn)));
+                    txn -> propose(0, txn)));
             long zxid = awaitApplied();
             if (replacement.changes() == 0) {
                 return zxid;
@@ -166,12 +167,19 @@ final class SnapshotRestorer {
             Session<ClientConnection> session = facts.state().sessions().find(id);
             if (session != null && !session.isClosing()) {
                 session.on(SessionEvent.CLOSE_REQUESTED);
-                propose.propose(
-                        propose.nextHeader(id, 0),
-                        CloseSessionOperation.end(facts.state().pending(), id));
+                propose(id, CloseSessionOperation.end(facts.state().pending(), id));
             }
         }
         return !sessions.isEmpty();
+    }
+
+    private void propose(long sessionId, Txn txn) {
+        try {
+            propose.propose(propose.nextHeader(sessionId, 0), txn);
+        } catch (RuntimeException bug) {
+            // An exception would fail only the query. The pending state may have changed, so the server must stop.
+            throw new AssertionError("a restore has violated an invariant of the write path", bug);
+        }
     }
 
     /** Waits until all transactions proposed so far are applied, and returns the zxid of the last one. */

@@ -255,6 +255,7 @@ public final class PipelineCore {
     }
 
     private void failed(String where, Throwable cause) {
+        log.discardTransactions();
         log.queue().end();
         parts.fatal().stop(where, cause);
     }

@@ -55,11 +55,13 @@ public final class Standalone implements Replication, Replica {
 
     @Override
     public void log(long zxid, byte[] record) {
+        core.commit.logging(zxid);
         core.log.queue().add(zxid, record);
     }
 
     @Override
     public void log(long zxid, byte[] bytes, int offset, int length) {
+        core.commit.logging(zxid);
         core.log.queue().add(zxid, bytes, offset, length);
     }
 

@@ -245,6 +245,7 @@ final class StorageBridge implements StorageEffects {
     /** Stops the node after a storage failure, or after a bug that could corrupt the storage. Thread-safe. */
     void failed(RuntimeException failure) {
         hasFailed = true;
+        replica.storageFailed();
         String reason = String.valueOf(failure.getMessage());
         report(node -> node.storageFailed(reason));
     }

@@ -46,6 +46,7 @@ class StorageBridgeTest {
                     background.add((Runnable) arguments[0]);
                     yield null;
                 }
+                case "storageFailed" -> logged.add("failure");
                 default -> throw new AssertionError(method);
             });
     private final StorageBridge bridge =
@@ -108,6 +109,7 @@ class StorageBridgeTest {
         bridge.saveEpochs(3, 3);
         afterLog.forEach(Runnable::run);
         assertNull(storage.values().get("currentEpoch"));
+        assertEquals(List.of("work", "work", "failure"), logged, "the replica discards its queued records");
     }
 
     private String savedFloor() {

@@ -241,6 +241,11 @@ final class ObservedReplica implements EnsembleReplica {
         shipped.roundEnded();
     }
 
+    @Override
+    public void storageFailed() {
+        shipped.storageFailed();
+    }
+
     /** Only a disk failure justifies stopping; any other cause is a bug. */
     @Override
     public void stopped(String reason) {

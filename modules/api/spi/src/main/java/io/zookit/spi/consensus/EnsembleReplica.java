@@ -78,6 +78,12 @@ public interface EnsembleReplica extends Replica {
     void afterLog(Runnable work);
 
     /**
+     * Reports that a task has failed to update the storage. Transactions that are queued behind it, or passed to {@link #log}
+     * later, are discarded, because they may rely on that update. {@link #stopped} follows. Thread-safe.
+     */
+    default void storageFailed() {}
+
+    /**
      * Discards the state and rebuilds it from the newest snapshot and the log. No transaction is in flight when this is
      * called. {@link EnsembleConsensus#stateReloaded} reports completion. If the state cannot be rebuilt, the server
      * stops.

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.fixtures.Requests;
 import io.zookit.member.MemberFixture;
 import io.zookit.member.MemberFixture.Client;
 import io.zookit.member.state.SessionScope;
@@ -17,6 +18,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
+import io.zookit.operation.Request;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
@@ -303,7 +305,9 @@ class LocalSessionHandlingTest {
         Client again = server.resume(client.sessionId());
         assertFalse(again.transport.isClosed());
         assertTrue(client.transport.isClosed(), "the newer connection has it");
-        assertFalse(server.write(again, OpCode.CREATE, create("/a", true)), "that is refused as any write");
+        Request ephemeral = Requests.request(OpCode.CREATE, 1, create("/a", true));
+        assertSame(
+                ephemeral, server.sessions.filter(again.connection, ephemeral), "the route refuses it like any write");
         server.pass(TIMEOUT_MILLIS);
         assertTrue(again.transport.isClosed());
         assertEquals(0, server.state.localSessions().size());

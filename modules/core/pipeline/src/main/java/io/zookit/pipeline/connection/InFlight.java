@@ -33,7 +33,10 @@ public final class InFlight {
     private @Nullable TxnHeader header;
     private @Nullable Txn txn;
     private LoggedTxn.@Nullable Digest leaderDigest;
+
+    /** Invariant: a write gets no response until the APPLY stage has set this. */
     private @Nullable Outcome outcome;
+
     private long reservedBytes;
     private long heapBytes;
 

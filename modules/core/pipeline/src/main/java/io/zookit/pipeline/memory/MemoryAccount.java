@@ -1,5 +1,6 @@
 package io.zookit.pipeline.memory;
 
+import io.zookit.model.Check;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.operation.WatchLimits;
@@ -74,8 +75,11 @@ public final class MemoryAccount implements MetricRegistry.Source {
     private final AtomicLong inputBytes = new AtomicLong();
     private final AtomicLong pluginBytes = new AtomicLong();
     private long identityBytes;
+
+    // Invariant: these two are never negative, because each write releases exactly what it was charged.
     private long forwardedBytes;
     private long proposalBytes;
+
     private long outputBytes;
     private long dataBytes;
     private long watchBytes;
@@ -351,6 +355,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
     /** Charges the memory of a learner's request at the leader, or releases it if the number is negative. */
     public void chargeForwarded(long bytes) {
         forwardedBytes += bytes;
+        Check.state(forwardedBytes >= 0, "a forwarded write has released more memory than it was charged");
     }
 
     /**
@@ -400,6 +405,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
     /** Charges the memory of a transaction that is not applied yet, or releases it if the number is negative. */
     public void chargeProposal(long bytes) {
         proposalBytes += bytes;
+        Check.state(proposalBytes >= 0, "a proposal has released more memory than it was charged");
     }
 
     /** Returns whether there is memory for another proposal. */

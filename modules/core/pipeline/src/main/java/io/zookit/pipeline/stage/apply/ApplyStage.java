@@ -15,6 +15,7 @@ import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ZxidOrder;
 import io.zookit.spi.ServerClock;
 import io.zookit.tree.TreeListener;
 import io.zookit.watch.WatchEventType;
@@ -103,6 +104,8 @@ public final class ApplyStage {
     private void apply(InFlight write, long wallMillis) {
         TxnHeader header = write.header();
         Txn txn = write.txn();
+        // The tree itself accepts any zxid, because recovery replays transactions over a fuzzy snapshot.
+        ZxidOrder.checkFollows("apply", header.zxid(), state.tree().lastZxid());
         responses.respondAheadOf(write);
         trigger.begin(header.zxid());
         if (txn instanceof Txn.CloseSession && audit.isOn()) {

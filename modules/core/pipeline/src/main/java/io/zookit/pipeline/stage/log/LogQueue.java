@@ -40,6 +40,7 @@ public final class LogQueue {
     /** The staged records, followed by cleared entries that are kept for reuse. */
     private final List<LogEvent> staged = new ArrayList<>();
 
+    /** The number of staged records. Invariant: the ring has as many free slots. */
     private int size;
     /** Whether records were published without waking the log thread. */
     private volatile boolean unannounced;

@@ -43,6 +43,9 @@ public final class LogStage implements EventHandler<LogEvent> {
     private int batchBytes;
     private int batchTransactions;
 
+    /** Invariant: no transaction is appended once this is set. */
+    private volatile boolean discards;
+
     public LogStage(
             TransactionLog log,
             Consensus consensus,
@@ -67,6 +70,11 @@ public final class LogStage implements EventHandler<LogEvent> {
         rollRequested.set(true);
     }
 
+    /** Discards all transactions that are not appended yet, because the server is about to stop. Thread-safe. */
+    public void discardTransactions() {
+        discards = true;
+    }
+
     /** Returns the zxid of the last transaction that was synced, or 0 before the first. Thread-safe. */
     public long syncedZxid() {
         return syncedZxid;
@@ -81,7 +89,7 @@ public final class LogStage implements EventHandler<LogEvent> {
     @Override
     public void onEvent(LogEvent event, long sequence, boolean endOfBatch) {
         Runnable work = event.work();
-        if (work == null) {
+        if (work == null && !discards) {
             append(event);
         }
         event.clear();

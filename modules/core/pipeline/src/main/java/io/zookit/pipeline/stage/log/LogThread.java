@@ -55,6 +55,11 @@ public final class LogThread {
         stage.requestRoll();
     }
 
+    /** See {@link LogStage#discardTransactions}. */
+    public void discardTransactions() {
+        stage.discardTransactions();
+    }
+
     /** See {@link LogStage#syncedZxid}. */
     public long syncedZxid() {
         return stage.syncedZxid();

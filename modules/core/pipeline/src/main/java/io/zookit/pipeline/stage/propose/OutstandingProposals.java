@@ -12,6 +12,7 @@ import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnBytes;
+import io.zookit.pipeline.state.ZxidOrder;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Queue;
@@ -38,8 +39,13 @@ public final class OutstandingProposals {
     private final int creditsMax;
     private final int requestCreditsMax;
     private final LogGrowthCounter logGrowth;
+
+    /** Invariant: the zxids continue that of the tree without a gap. */
     private final ArrayDeque<InFlight> proposed = new ArrayDeque<>();
+
+    /** The credits that forwarded writes hold. Invariant: never negative. */
     private int forwarded;
+
     private boolean paused;
     private long lastZxid;
 
@@ -116,6 +122,7 @@ public final class OutstandingProposals {
      */
     public void addForwarded(int more) {
         forwarded += more;
+        Check.state(forwarded >= 0, "a forwarded write has released its credit twice");
     }
 
     /** Returns whether the proposals take more memory than they may. A learner cannot refuse those of its leader. */
@@ -180,6 +187,10 @@ public final class OutstandingProposals {
     }
 
     private void add(InFlight write, int recordBytes, long heapBytes) {
+        long previous = proposed.isEmpty()
+                ? state.tree().lastZxid()
+                : proposed.getLast().header().zxid();
+        ZxidOrder.checkFollows("propose", write.header().zxid(), previous);
         lastZxid = write.header().zxid();
         proposed.add(write);
         write.recordBytes(recordBytes);

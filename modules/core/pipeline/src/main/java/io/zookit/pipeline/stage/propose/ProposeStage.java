@@ -1,5 +1,6 @@
 package io.zookit.pipeline.stage.propose;
 
+import io.zookit.model.Check;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
@@ -10,6 +11,7 @@ import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.stage.log.RecordRing;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
+import io.zookit.pipeline.state.ServerRole;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.tree.PendingTree;
@@ -31,6 +33,7 @@ public final class ProposeStage {
 
     private final Consensus consensus;
     private final ReplicaState state;
+    private final ServerRole role;
     private final ServerClock clock;
     private final OutstandingProposals proposals;
     private final boolean digest;
@@ -51,6 +54,7 @@ public final class ProposeStage {
             boolean digest,
             RecordRing records) {
         this.state = server.state();
+        this.role = server.role();
         this.clock = server.clock();
         this.statistics = server.statistics();
         this.consensus = consensus;
@@ -87,6 +91,7 @@ public final class ProposeStage {
      *     session
      */
     public void propose(TxnHeader header, Txn txn, @Nullable ClientConnection connection, @Nullable Request request) {
+        Check.state(role.leads(), "only a leader proposes transactions");
         PendingTree pending = state.pending();
         pending.add(header, txn);
 

@@ -88,6 +88,16 @@ class LogStageTest {
     }
 
     @Test
+    void theRecordsBehindAFailedTaskAreNeitherStoredNorReported() {
+        event(1, 10, false);
+        LogEvent task = new LogEvent();
+        task.set(stage::discardTransactions);
+        stage.onEvent(task, 2, false);
+        event(3, 10, true);
+        assertEquals(List.of("append 1", "sync", "logged 1"), calls);
+    }
+
+    @Test
     void aNewFileBeginsBetweenBatches() {
         stage.requestRoll();
         event(1, 10, false);
