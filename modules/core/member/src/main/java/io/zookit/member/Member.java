@@ -60,6 +60,7 @@ import io.zookit.spi.consensus.Replica;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the components of an ensemble member on a {@link PipelineCore}, each after those that it calls. */
 public final class Member implements Replication {
@@ -179,6 +180,7 @@ public final class Member implements Replication {
                 core.options.digest(), recovered.inStep(), difference -> DigestReports.publish(attributes, difference));
         digests.comparison().restart(recovered.inStep(), recovered.mismatchZxid());
         server.metrics().gauge("digest_mismatches_count", digests.comparison()::mismatches);
+        server.metrics().gauge("digest_differs", () -> LeaderDigests.MISMATCH.equals(digestStatus()) ? 1 : 0);
         commitLatency = new CommitLatency(server.metrics());
         apply = core.newApplyStage(this::applied);
 
@@ -259,6 +261,13 @@ public final class Member implements Replication {
     /** Returns the number of clients that wait for a response from the leader. */
     public int waitingClients() {
         return forwarder.waiting() + sessions.pendingConnects();
+    }
+
+    /** Returns the {@link LeaderDigests#status}, or {@code null} while the data is not trusted. Call only on the state thread. */
+    public @Nullable String digestStatus() {
+        return core.parts.repair().state().whileServing(role.serves()).isTrusted()
+                ? digests.status(role.leads())
+                : null;
     }
 
     @Override

@@ -92,6 +92,7 @@ public final class Node implements AutoCloseable {
                     server.state(), core.memory, standalone.sessions()::pendingConnects, () -> startMillis);
             long mismatches = recovered.mismatchZxid() == 0 ? 0 : 1;
             server.metrics().gauge("digest_mismatches_count", () -> mismatches);
+            server.metrics().gauge("digest_differs", () -> mismatches);
         } else {
             EnsembleOptions ensemble = Objects.requireNonNull(options.ensemble(), "the options of a member");
             ConsensusHooks hooks = Member.hooks((EnsembleConsensus) parts.consensus(), ensemble);

@@ -3,7 +3,6 @@ package io.zookit.operator;
 import io.zookit.member.Member;
 import io.zookit.member.peer.DigestReports;
 import io.zookit.member.peer.StatusAttributes;
-import io.zookit.persistence.DigestComparison;
 import io.zookit.status.MemberStatus;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,9 @@ final class EnsembleMemberFacts {
         return member.sessions().opensLocal();
     }
 
-    DigestComparison digests() {
-        return member.digests.comparison();
+    @Nullable
+    String digestStatus() {
+        return member.digestStatus();
     }
 
     /** Adds the membership, the other members' addresses and the elections to a status. */

@@ -6,7 +6,6 @@ import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.operation.AccessControl;
-import io.zookit.persistence.DigestComparison;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.monitor.HeapMonitor;
 import io.zookit.pipeline.setup.PipelineOptions;
@@ -86,7 +85,7 @@ record MemberStatusReport(
             status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);
         }
         if (ensemble != null) {
-            status.set(Field.DIGEST, digest(facts, ensemble.digests()))
+            status.set(Field.DIGEST, ensemble.digestStatus())
                     .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
             ensemble.describe(options.machine().serverId(), status);
         }
@@ -110,17 +109,5 @@ record MemberStatusReport(
 
         return options.limits().requiredSchemes().isEmpty()
                 && (config == null || access.allows(ZnodePath.CONFIG, config.acl(), Permissions.READ, List.of()));
-    }
-
-    private @Nullable String digest(PipelineFacts facts, DigestComparison comparison) {
-        if (!options.digest() || !facts.dataState().isTrusted()) {
-            return null;
-        }
-        // The leader's digest is the reference, so the leader always reports ok. If the leader itself has diverged, all
-        // followers report a mismatch.
-        if (facts.role().leads() || comparison.isInStep()) {
-            return "ok";
-        }
-        return comparison.differs() ? "mismatch" : null;
     }
 }

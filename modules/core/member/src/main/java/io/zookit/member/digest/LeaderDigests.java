@@ -6,6 +6,7 @@ import io.zookit.pipeline.connection.InFlight;
 import io.zookit.tree.DataTree;
 import io.zookit.wire.LoggedTxn;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,8 @@ import org.slf4j.LoggerFactory;
  * <p>Not thread-safe; used only by the state thread.
  */
 public final class LeaderDigests {
+
+    public static final String MISMATCH = "mismatch";
 
     private static final long DIFFERENCE_INTERVAL = 1024;
 
@@ -91,5 +94,18 @@ public final class LeaderDigests {
     /** Returns the state of the comparison with the leader. */
     public DigestComparison comparison() {
         return comparison;
+    }
+
+    /**
+     * Returns {@code ok}, {@link #MISMATCH}, or {@code null} if that is unknown. The leader's digest is the reference, so the leader always
+     * reports ok. If the leader itself has diverged, all followers report a mismatch.
+     */
+    public @Nullable String status(boolean leads) {
+        if (!enabled) {
+            return null;
+        } else if (leads || comparison.isInStep()) {
+            return "ok";
+        }
+        return comparison.differs() ? MISMATCH : null;
     }
 }

@@ -24,8 +24,17 @@ class LeaderDigestTest {
     void aTreeThatIsNotTheLeadersIsCounted() {
         long digest = fixture.state.tree().digest();
         applied(1, digest);
-        assertEquals(0, fixture.member.digests.comparison().mismatches());
+        assertEquals(0L, metric("digest_mismatches_count"));
         applied(2, digest + 1);
-        assertEquals(1, fixture.member.digests.comparison().mismatches());
+        assertEquals(1L, metric("digest_mismatches_count"));
+        assertEquals(1L, metric("digest_differs"));
+
+        applied(3, digest);
+        assertEquals(1L, metric("digest_mismatches_count"));
+        assertEquals(0L, metric("digest_differs"));
+    }
+
+    private Number metric(String name) {
+        return fixture.server.metrics().measure().number(name);
     }
 }
