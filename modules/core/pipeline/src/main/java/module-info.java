@@ -1,4 +1,5 @@
 /** The request pipeline: a standalone server, from the connection of a client to its responses. */
+@SuppressWarnings("module") // The modules that attach to the pipeline are compiled later.
 module io.zookit.pipeline {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.wire;
@@ -14,26 +15,91 @@ module io.zookit.pipeline {
     requires static org.jspecify;
 
     // Internal, for the modules that attach to the pipeline.
-    exports io.zookit.pipeline;
-    exports io.zookit.pipeline.auth;
-    exports io.zookit.pipeline.connection;
-    exports io.zookit.pipeline.cycle;
-    exports io.zookit.pipeline.limits;
-    exports io.zookit.pipeline.memory;
-    exports io.zookit.pipeline.memory.monitor;
-    exports io.zookit.pipeline.schedule;
-    exports io.zookit.pipeline.session;
-    exports io.zookit.pipeline.setup;
-    exports io.zookit.pipeline.snapshot;
-    exports io.zookit.pipeline.stage.accept;
-    exports io.zookit.pipeline.stage.apply;
-    exports io.zookit.pipeline.stage.authenticate;
-    exports io.zookit.pipeline.stage.commit;
-    exports io.zookit.pipeline.stage.decode;
-    exports io.zookit.pipeline.stage.log;
-    exports io.zookit.pipeline.stage.prepare;
-    exports io.zookit.pipeline.stage.propose;
-    exports io.zookit.pipeline.stage.reply;
-    exports io.zookit.pipeline.state;
-    exports io.zookit.pipeline.thread;
+    exports io.zookit.pipeline to
+            io.zookit.member,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.auth to
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.connection to
+            io.zookit.diagnostics,
+            io.zookit.member,
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.cycle to
+            io.zookit.member;
+    exports io.zookit.pipeline.limits to
+            io.zookit.node,
+            io.zookit.operator,
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.pipeline.memory to
+            io.zookit.member,
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator,
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.pipeline.memory.monitor to
+            io.zookit.member,
+            io.zookit.operator;
+    exports io.zookit.pipeline.session to
+            io.zookit.diagnostics,
+            io.zookit.member,
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.setup to
+            io.zookit.member,
+            io.zookit.node,
+            io.zookit.operator,
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.pipeline.snapshot to
+            io.zookit.member,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.stage.accept to
+            io.zookit.member,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.stage.apply to
+            io.zookit.member,
+            io.zookit.operator;
+    exports io.zookit.pipeline.stage.commit to
+            io.zookit.member;
+    exports io.zookit.pipeline.stage.decode to
+            io.zookit.member,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.stage.log to
+            io.zookit.member,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.stage.prepare to
+            io.zookit.member;
+    exports io.zookit.pipeline.stage.propose to
+            io.zookit.member,
+            io.zookit.operator;
+    exports io.zookit.pipeline.stage.reply to
+            io.zookit.member,
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.state to
+            io.zookit.diagnostics,
+            io.zookit.member,
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator;
+    exports io.zookit.pipeline.thread to
+            io.zookit.member,
+            io.zookit.moves,
+            io.zookit.node,
+            io.zookit.operator,
+            io.zookit.server,
+            io.zookit.simulator;
 }

@@ -54,6 +54,18 @@ class CodeRulesTest {
             "io.zookit.tck.ServerProcess",
             "io.zookit.tck.StorageProcess");
 
+    /** Reason: a class that can reach every component hides what it depends on. */
+    @Test
+    void onlyWiringUsesThePipelineCore() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(
+                        "io.zookit.(pipeline.(PipelineCore|Pipeline|Standalone)|member.Member|operator.Operators|node.Node)")
+                .should()
+                .dependOnClassesThat(named("io.zookit.pipeline.PipelineCore"))
+                .check(CLASSES);
+    }
+
     /** Reason: the simulator and the replay of a log rest on it: the same input gives the same state, on every machine. */
     @Test
     void pureModulesReachNothingImpure() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The dashboard, the alerts and the page on monitoring name metrics; each of them must be one that servers have. */
@@ -26,6 +28,10 @@ class MonitoringRulesTest {
     private static final Pattern MEASURED = Pattern.compile("(?m)^(\\w+)\\S* (\\w+) (?!Always 0|Has no series)(.+)$");
     private static final String MARKER = "<!-- MonitoringRulesTest generates the next two sections. -->\n";
     private static final Pattern NAME = Pattern.compile("(?<![\\w.])[a-z][a-z0-9_]*");
+    /** The calls that register or report a metric. */
+    private static final Pattern REPORTED = Pattern.compile(
+            "(?:(?:metrics(?:\\(\\))?|measurements)\\s*\\.(?!get)\\w+|\\.measured|new NamespaceCounters)\\(\\s*\"(\\w+)\"");
+
     /** Labels, lengths of time, and lists of labels. */
     private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
     /** Words of the language of Prometheus, and the one metric that it makes itself. */
@@ -72,6 +78,29 @@ class MonitoringRulesTest {
         unknown.removeIf(MonitoringRulesTest::exists);
         assertEquals(Set.of(), unknown);
         assertTrue(names.size() >= atLeast, names::toString);
+    }
+
+    /** A metric with a misspelled name would silently be reported as 0. */
+    @Test
+    void theCodeAndTheCatalogNameTheSameMetrics() {
+        String code = SourceTree.here().all().stream()
+                .filter(module -> !Set.of("tools", "testing").contains(module.group()))
+                .flatMap(module -> module.sources().stream())
+                .map(SourceTree::textOf)
+                .collect(Collectors.joining());
+        List<String> catalog = MEASURED.matcher(SourceTree.textOf(CATALOG))
+                .results()
+                .map(metric -> metric.group(2))
+                .toList();
+
+        Set<String> unknown = namesIn(REPORTED, code);
+        unknown.removeAll(catalog);
+        assertEquals(Set.of(), unknown, "not in the catalog");
+
+        Set<String> unmeasured = new TreeSet<>(catalog);
+        // These two families are named after their operations at runtime.
+        unmeasured.removeIf(name -> name.matches("(op_count|keeper)_.*") || code.contains('"' + name + '"'));
+        assertEquals(Set.of(), unmeasured, "not in the code");
     }
 
     @Test

@@ -1,0 +1,72 @@
+package io.zookit.pipeline.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.persistence.SnapshotPolicy;
+import io.zookit.pipeline.snapshot.SnapshotSchedule.Reason;
+import io.zookit.pipeline.stage.log.LogGrowthCounter;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.pipeline.state.TxnHistory;
+import io.zookit.session.SessionTable;
+import io.zookit.tree.ChildListCache;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.TreeOptions;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SnapshotScheduleTest {
+    private final LogGrowthCounter log = new LogGrowthCounter(0, 0);
+    private final DataTree tree = new DataTree(new TreeOptions(false, false));
+    private final ReplicaState state =
+            new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
+
+    enum Volume implements SnapshotSchedule.Disk {
+        LARGE,
+        SMALL,
+        FILLING;
+
+        @Override
+        public boolean hasRoomForEarlySnapshot() {
+            return this != SMALL;
+        }
+
+        @Override
+        public boolean needsSnapshotToPurge(long loggedBytes, boolean countsDeletedData) {
+            return this == FILLING;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // snapCount, replayed transactions, logged transactions, requested zxid, volume, reason
+        "100, 0,        49,   , LARGE,   NONE",
+        "100, 0,        100,  , SMALL,   LOG_GROWTH",
+        "100, 1,        0,    , LARGE,   LOG_REPLAYED",
+        "100, 1,        0,    , SMALL,   NONE",
+        "   , 1,        100,  , LARGE,   NONE",
+        "   , 10000000, 0,    , LARGE,   REPLAY_BUDGET",
+        "   , 10000000, 0,    , SMALL,   NONE",
+        "100, 0,        0,   0, SMALL,   REQUEST",
+        "100, 0,        0,   1, LARGE,   NONE",
+        "100, 0,        1,    , FILLING, FREE_SPACE",
+        "100, 0,        0,    , FILLING, NONE"
+    })
+    void aReasonHoldsUntilASnapshotStarts(
+            Integer snapCount, int replayed, int logged, Long requestedZxid, Volume volume, Reason expected) {
+        SnapshotPolicy policy =
+                snapCount == null ? SnapshotPolicy.byGrowth(100) : SnapshotPolicy.ofZooKeeper(snapCount, true);
+        SnapshotSchedule schedule = new SnapshotSchedule(state, log, policy, volume, () -> false, new Random(1));
+        schedule.restart(replayed, 0);
+        for (int i = 0; i < logged; i++) {
+            log.add(100);
+        }
+        if (requestedZxid != null) {
+            schedule.request(requestedZxid, /* duringTraversal= */ false);
+        }
+        assertEquals(expected, schedule.reason(0));
+
+        schedule.started(0);
+        assertEquals(Reason.NONE, schedule.reason(0));
+    }
+}
