@@ -1,6 +1,5 @@
 package io.zookit.client;
 
-import io.zookit.client.security.ClientSecurity;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
@@ -12,8 +11,6 @@ import io.zookit.model.ZnodePath;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RequestEncoder;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +47,6 @@ import org.jspecify.annotations.Nullable;
 public final class Client implements AutoCloseable {
     /** The version that matches every version. */
     public static final int ANY_VERSION = -1;
-
-    /** The maximum response size. Far above the default znode size limit, to allow for long lists of children. */
-    private static final int RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
 
     private final ServerList servers;
     private final ClientEnvironment environment;
@@ -122,51 +116,7 @@ public final class Client implements AutoCloseable {
      * @throws IllegalArgumentException if an option is invalid
      */
     public static Client connect(ClientOptions options) {
-        return connect(options, InetAddress::getAllByName);
-    }
-
-    static Client connect(ClientOptions options, AddressSelector.Lookup lookup) {
-        Random random = new Random();
-        ServerList servers = ServerList.parse(options.servers(), random);
-        ClientSecurity security = ClientSecurity.of(options.properties());
-        Optional<TokenFile> tokenFile = TokenFile.of(options.properties());
-        CallbackThread callbacks = new CallbackThread("zookit-client");
-        StateListeners listeners = new StateListeners();
-        ClientSession session = new ClientSession(options.withStateListener(listeners), servers, callbacks);
-        session.allowKeeper();
-        AddressSelector addresses = new AddressSelector(servers.servers(), lookup, random);
-        try {
-            SessionExecutor driver = new ThreadedExecutor(
-                    new SocketDriver(session, addresses, security, callbacks, random, RESPONSE_BYTES_MAX), callbacks);
-            SystemEnvironment environment = new SystemEnvironment();
-            Client client = new Client(servers, session, listeners, environment, driver);
-            callbacks.suspectDeadlockWhile(
-                    () -> client.blockingView.sender.hasPendingRequests() || environment.hasWaitingThreads());
-            callbacks.readAheadWhile(client::isInputAwaited);
-            tokenFile.ifPresent(file -> useTokens(file, session, driver, listeners));
-            // Added last, so that change streams see a new state before the application does.
-            listeners.add(options.stateListener());
-            driver.start();
-            return client;
-        } catch (IOException noSelector) {
-            throw new UncheckedIOException("cannot open a selector", noSelector);
-        }
-    }
-
-    /** Reads the file on a thread of its own, so that a slow file system does not delay pings. */
-    private static void useTokens(
-            TokenFile file, ClientSession session, SessionExecutor driver, StateListeners listeners) {
-        session.useToken(file.scheme(), file.token());
-        Thread watcher = new Thread(
-                () -> file.watch(token -> driver.execute(() -> session.useToken(file.scheme(), token))),
-                "zookit-client-token");
-        watcher.setDaemon(true);
-        listeners.add(state -> {
-            if (state.isFinal()) {
-                watcher.interrupt();
-            }
-        });
-        watcher.start();
+        return ClientConnector.connect(options, InetAddress::getAllByName);
     }
 
     /**
@@ -219,10 +169,14 @@ public final class Client implements AutoCloseable {
         return type.cast(attachments.computeIfAbsent(type, absent -> factory.get()));
     }
 
-    private boolean isInputAwaited() {
-        return blockingView.sender.hasPendingRequests()
+    boolean isInputAwaited() {
+        return hasBlockingRequests()
                 || directView.sender.hasPendingRequests()
                 || !session.directListeners().isEmpty();
+    }
+
+    boolean hasBlockingRequests() {
+        return blockingView.sender.hasPendingRequests();
     }
 
     /** Returns the current session state. */

@@ -62,7 +62,7 @@ class ConnectingTest {
         AtomicReference<InetAddress> current = new AtomicReference<>(here);
         try (GreetingServer first = GreetingServer.start(here, 0);
                 GreetingServer second = GreetingServer.start(there, first.port());
-                Client client = Client.connect(
+                Client client = ClientConnector.connect(
                         options("zk.invalid:" + first.port()), host -> new InetAddress[] {current.get()})) {
             await(SessionState.CONNECTED);
             assertEquals(0, second.greeted.size());
@@ -105,7 +105,7 @@ class ConnectingTest {
 
     @Test
     void unreachableServersAreReportedWithTheCause() {
-        try (Client client = Client.connect(
+        try (Client client = ClientConnector.connect(
                 ClientOptions.of("nowhere.invalid:2181").withSessionTimeout(Duration.ofMillis(100)), host -> {
                     throw new UnknownHostException(host);
                 })) {

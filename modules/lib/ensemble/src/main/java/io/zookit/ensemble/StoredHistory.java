@@ -114,7 +114,7 @@ public final class StoredHistory {
 
     private long originOfLog() {
         try (LogReader reader = storage.log().read(0)) {
-            if (!reader.next() || !History.follows(reader.zxid(), 0)) {
+            if (!reader.next() || !Zxid.follows(reader.zxid(), 0)) {
                 return HistoryOrigin.UNKNOWN;
             }
             byte[] first = new byte[reader.record().remaining()];
@@ -354,7 +354,7 @@ public final class StoredHistory {
      */
     private boolean replacesOnlySnapshot() {
         long first = storage.log().firstZxid();
-        return History.follows(first, 0)
+        return Zxid.follows(first, 0)
                 && newestSnapshot() >= first
                 && newestSnapshotExcept(Set.of(newestSnapshot())) == 0
                 && storage.log().precedingZxid() <= 0
@@ -368,7 +368,7 @@ public final class StoredHistory {
      * the log cannot have moved backward since the record was read.
      */
     boolean isNext(long zxid, long previous) {
-        return History.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous);
+        return Zxid.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous);
     }
 
     /** Returns the start of the log, as defined by {@link History#afterZxid}. */
@@ -394,7 +394,7 @@ public final class StoredHistory {
     private boolean isReadable(long afterZxid, long throughZxid) {
         long previous = afterZxid;
         try (LogReader reader = storage.log().read(afterZxid)) {
-            while (previous < throughZxid && reader.next() && History.follows(reader.zxid(), previous)) {
+            while (previous < throughZxid && reader.next() && Zxid.follows(reader.zxid(), previous)) {
                 previous = reader.zxid();
             }
         } catch (CorruptStorageException | UnreadableStorageException damaged) {

@@ -198,13 +198,13 @@ final class ConnectionState {
     }
 
     /** Returns which requests may be in flight ahead of a write. */
-    RequestQueue.Overlap overlap() {
+    Request.Overlap overlap() {
         if (pinned != null) {
-            return RequestQueue.Overlap.ANY;
+            return Request.Overlap.ANY;
         } else if ((flags & RelayNotice.REPLAYS_ALL_READS) != 0) {
-            return RequestQueue.Overlap.ALL_READS;
+            return Request.Overlap.ALL_READS;
         }
-        return memberReplaysReads() ? RequestQueue.Overlap.DATA_READS : RequestQueue.Overlap.WRITES;
+        return memberReplaysReads() ? Request.Overlap.DATA_READS : Request.Overlap.WRITES;
     }
 
     boolean memberReplaysReads() {

@@ -2,7 +2,6 @@ package io.zookit.relay;
 
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
-import io.zookit.relay.RequestQueue.Overlap;
 import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RelayConnect;
@@ -46,6 +45,17 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         SASL,
         /** May leave state on the member that the relay cannot restore. */
         UNKNOWN
+    }
+
+    /** The requests that may be in flight when a write is sent. */
+    enum Overlap {
+        WRITES,
+        /** Also getData and exists. */
+        DATA_READS,
+        /** Also every other read that a member can serve with the state before a later write. */
+        ALL_READS,
+        /** Any, because the session will not move. */
+        ANY
     }
 
     static Request of(byte[] frame, long now) {

@@ -2,6 +2,7 @@ package io.zookit.relay;
 
 import io.zookit.model.OpCode;
 import io.zookit.relay.Request.Kind;
+import io.zookit.relay.Request.Overlap;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
@@ -20,17 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class RequestQueue {
     /** Bounds the work of a replay, because the member searches its recent changes for each such read. */
     private static final int READS_BEFORE_A_WRITE_MAX = 512;
-
-    /** The requests that may be in flight when a write is sent. */
-    enum Overlap {
-        WRITES,
-        /** Also getData and exists. */
-        DATA_READS,
-        /** Also every other read that a member can serve with the state before a later write. */
-        ALL_READS,
-        /** Any, because the session will not move. */
-        ANY
-    }
 
     private final Deque<Request> held = new ArrayDeque<>(1);
     private final Deque<Request> inFlight = new ArrayDeque<>(1);

@@ -18,7 +18,6 @@ import io.zookit.zab.leader.Leading;
 import io.zookit.zab.learner.LearnerRole;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.MembershipStatus;
-import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.storage.LocalStorage;
@@ -55,6 +54,7 @@ public final class ZabNode {
     private final MemberDirectory directory;
     private final EarlyLearners earlyLearners;
     private final Roles roles;
+    private final VoteRouter votes;
     private final ActiveRole inactive = new ActiveRole();
     private @Nullable MembershipStatus status;
     private boolean started;
@@ -86,6 +86,7 @@ public final class ZabNode {
         earlyLearners = new EarlyLearners(effects);
         RetryPolicy retries = new RetryPolicy(settings, clock, seed);
         roles = new Roles(settings, clock, effects, storage, members, election, directory, retries, earlyLearners);
+        votes = new VoteRouter(storage, members, election, roles);
     }
 
     /**
@@ -185,70 +186,8 @@ public final class ZabNode {
 
     /** Delivers a vote. {@code serverId} identifies the peer of the link, which need not be a member. */
     public void voteReceived(long serverId, ElectionNotification vote) {
-        if (!isRunning() || serverId == members.self()) {
-            return;
-        }
-        election.peers().update(serverId, vote);
-        if (election.emptyHistory().yieldsTo(serverId, vote, state() == PeerState.LOOKING)) {
-            roles.discardHistory(serverId);
-        }
-        boolean looking = state() == PeerState.LOOKING;
-        if (election.peers().hasForeignHistory(serverId) || election.peers().hasForeignHistory(vote.leader())) {
-            foreignHistoryVoted(serverId, vote, looking);
-            return;
-        }
-        if (looking) {
-            adoptNewerMembership(serverId, vote.config());
-        }
-        if (!members.isVoter(serverId)) {
-            if (election.mayRespond(serverId, vote)) {
-                election.sendNotification(serverId);
-            }
-            return;
-        }
-        election.recordNotification(serverId, vote);
-        roles.voteReceived(serverId, vote);
-        // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
-        // the voter, in an endless loop.
-        boolean mayRespond = vote.state() == PeerState.LOOKING && members.isVoter(members.self());
-        if (Election.isProbe(vote) || (mayRespond && (!looking || vote.round() < election.round()))) {
-            election.sendNotification(serverId);
-        } else if (vote.state() == PeerState.LOOKING && isLeftBehind(serverId, vote)) {
-            election.sendNotification(serverId);
-        }
-    }
-
-    /**
-     * Handles a vote whose sender or candidate has data from a different ensemble (see {@code HistoryOrigin}). The vote
-     * is not counted.
-     */
-    private void foreignHistoryVoted(long serverId, ElectionNotification vote, boolean looking) {
-        if (looking) {
-            long foreign = election.peers().hasForeignHistory(serverId) ? serverId : vote.leader();
-            storage.floor().meetsForeignHistory(foreign, election.peers().hasNoWrites(foreign));
-        } else if (vote.state() == PeerState.LOOKING && members.isVoter(members.self())) {
-            election.sendNotification(serverId);
-        }
-    }
-
-    /**
-     * Returns whether this non-voter must respond to a voter with an outdated membership. This server may be the only
-     * former member that the voter can reach, and then no other server would send the new membership to that voter.
-     */
-    private boolean isLeftBehind(long serverId, ElectionNotification vote) {
-        if (members.isVoter(members.self()) || !members.reconfigEnabled()) {
-            return false;
-        }
-        VotedMembership theirs = VotedMembership.in(vote.config());
-        return theirs != null
-                && theirs.active().version() < members.active().version()
-                && election.mayRespond(serverId, vote);
-    }
-
-    private void adoptNewerMembership(long serverId, byte @Nullable [] config) {
-        VotedMembership theirs = members.reconfigEnabled() ? VotedMembership.in(config) : null;
-        if (theirs != null && !storage.fork().isConflict() && members.adoptFromVote(serverId, theirs.active())) {
-            roles.look();
+        if (isRunning() && serverId != members.self()) {
+            votes.received(serverId, vote);
         }
     }
 

@@ -3,7 +3,6 @@ package io.zookit.zab.election;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
-import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
@@ -41,9 +40,7 @@ public final class Looking extends ActiveRole {
     private final RetryPolicy retries;
     private final Transitions transitions;
     private final ConflictResolution conflict;
-
-    /** The latest vote of each server in this round, whether it is looking or already has a leader. */
-    private final Map<Long, ElectionNotification> ofRound = new TreeMap<>();
+    private final VoteTally tally;
 
     /** The latest notification, from any round, of each server that is following or leading. */
     private final Map<Long, ElectionNotification> settled = new TreeMap<>();
@@ -53,12 +50,6 @@ public final class Looking extends ActiveRole {
 
     /** The latest notification of each server that was received before this server could vote. */
     private final Map<Long, ElectionNotification> early = new TreeMap<>();
-
-    /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
-    private final SortedSet<Long> abstaining = new TreeSet<>();
-
-    /** The abstaining voters that lack all or part of the data. */
-    private final SortedSet<Long> withoutData = new TreeSet<>();
 
     /**
      * Whether voters of the active membership are preferred as candidates until the next notification timeout. See
@@ -100,6 +91,7 @@ public final class Looking extends ActiveRole {
         this.retries = retries;
         this.transitions = transitions;
         this.conflict = new ConflictResolution(storage, members, election.peers());
+        this.tally = new VoteTally(members, election);
     }
 
     @Override
@@ -121,7 +113,7 @@ public final class Looking extends ActiveRole {
         } else if (unableToLead != election.eligibility().cannotLead()) {
             voteAgain();
         } else if (clock.nowMillis() >= decideMillis) {
-            decide(election.vote(), election.round(), ofRound);
+            decide(election.vote(), election.round(), tally.votes());
         } else if (clock.nowMillis() >= notifyMillis) {
             notifyPauseMillis =
                     Math.min(2 * notifyPauseMillis, settings.timing().resendMax());
@@ -329,13 +321,7 @@ public final class Looking extends ActiveRole {
      *     its history may be the newest
      */
     private void abstains(long serverId, boolean hasLostData) {
-        ofRound.remove(serverId);
-        abstaining.add(serverId);
-        if (hasLostData) {
-            withoutData.add(serverId);
-        } else {
-            withoutData.remove(serverId);
-        }
+        tally.addAbstention(serverId, hasLostData);
         if (election.vote().leader() == serverId) {
             propose(best(initial));
         } else {
@@ -346,9 +332,7 @@ public final class Looking extends ActiveRole {
     private void beginRound(long round) {
         election.round(round);
         election.eligibility().help(Membership.NO_SERVER);
-        ofRound.clear();
-        abstaining.clear();
-        withoutData.clear();
+        tally.clear();
     }
 
     /**
@@ -365,31 +349,31 @@ public final class Looking extends ActiveRole {
             return false;
         }
         // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
-        boolean anyVoteHasData = ofRound.values().stream().anyMatch(received -> received.zxid() > 0);
+        boolean anyVoteHasData = tally.votes().values().stream().anyMatch(received -> received.zxid() > 0);
         Vote best = null;
-        for (ElectionNotification received : ofRound.values()) {
+        for (ElectionNotification received : tally.votes().values()) {
             Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
             boolean hasMore = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
             boolean isCandidate =
-                    mayLead(vote.leader()) && vote.zxid() >= storage.log().lastZxid();
+                    tally.mayLead(vote.leader()) && vote.zxid() >= storage.log().lastZxid();
             if (hasMore && isCandidate && (best == null || beats(vote, best))) {
                 best = vote;
             }
         }
-        ElectionNotification ofCandidate = best == null ? null : ofRound.get(best.leader());
+        ElectionNotification ofCandidate = best == null ? null : tally.votes().get(best.leader());
         boolean isNeeded = ofCandidate != null && Election.needsAbstainers(ofCandidate);
         boolean isInvited = isNeeded && !election.eligibility().isDamaged();
-        if (!isInvited && !hasEveryVoterResponded()) {
+        if (!isInvited && !tally.hasEveryVoterResponded()) {
             return false;
         }
-        if (best == null || (!isNeeded && members.quorum().holds(ofRound::containsKey))) {
+        if (best == null || (!isNeeded && members.quorum().holds(tally::hasVoted))) {
             return false;
         }
         if (election.eligibility().isDamaged()) {
             // The others have every committed transaction only if each quorum includes one of them, as with two voters.
-            LongPredicate lacksData = id -> !ofRound.containsKey(id);
+            LongPredicate lacksData = id -> !tally.hasVoted(id);
             return (isNeeded || (!members.activeQuorum().holds(lacksData) && members.proposed() == null))
-                    && repair(best.leader(), ofRound);
+                    && repair(best.leader(), tally.votes());
         }
         election.eligibility().help(best.leader());
         propose(best);
@@ -400,43 +384,7 @@ public final class Looking extends ActiveRole {
     public boolean needsAbstainers() {
         return voting
                 && election.vote().leader() == members.self()
-                && (needsNewVoters() || needsAbstainersToReconfigure());
-    }
-
-    private boolean needsNewVoters() {
-        LongPredicate hasData = id -> id == members.self()
-                || (isLooking(id) && Objects.requireNonNull(ofRound.get(id)).zxid() > 0);
-        return !members.activeQuorum().holds(hasData)
-                && members.newest() == members.active()
-                && MembershipRules.newVotersMayHelp(members.known(), hasData);
-    }
-
-    private boolean needsAbstainersToReconfigure() {
-        if (members.newest() == members.active()) {
-            return false;
-        }
-        LongPredicate votes = id -> id == members.self() || isLooking(id);
-        // An observer that lacks the reconfiguration has acknowledged nothing as a voter.
-        LongPredicate mayHaveMore = id -> abstaining.contains(id) && !election.onlyObserves(id);
-        return members.voters().stream().allMatch(id -> votes.test(id) || abstaining.contains(id))
-                && members.voters().stream().anyMatch(mayHaveMore::test)
-                && !members.quorum().holds(id -> votes.test(id) && !election.onlyObserves(id))
-                && !members.activeQuorum().holds(mayHaveMore)
-                && !members.newestQuorum().holds(mayHaveMore);
-    }
-
-    private boolean isLooking(long voter) {
-        ElectionNotification received = ofRound.get(voter);
-        return received != null && received.state() == PeerState.LOOKING;
-    }
-
-    private boolean hasEveryVoterResponded() {
-        for (long voter : members.voters()) {
-            if (voter != members.self() && !isLooking(voter) && !withoutData.contains(voter)) {
-                return false;
-            }
-        }
-        return true;
+                && (tally.needsNewVoters() || tally.needsAbstainersToReconfigure());
     }
 
     private void lookingVote(long serverId, ElectionNotification received) {
@@ -447,15 +395,14 @@ public final class Looking extends ActiveRole {
         boolean hasMissedVote = missedVote.remove(serverId);
         if (received.round() > election.round()) {
             beginRound(received.round());
-            ofRound.put(serverId, received);
+            tally.add(serverId, received);
             propose(!abstains() && beats(vote, initial) ? vote : initial);
             helpIfAllResponded();
             return;
         }
-        ofRound.put(serverId, received);
-        abstaining.remove(serverId);
-        withoutData.remove(serverId);
-        boolean better = !abstains() && !abstaining.contains(vote.leader()) && beats(vote, election.vote());
+        tally.add(serverId, received);
+        tally.removeAbstention(serverId);
+        boolean better = !abstains() && !tally.abstains(vote.leader()) && beats(vote, election.vote());
         if (better) {
             propose(vote);
         } else if (!helpIfAllResponded()) {
@@ -506,7 +453,7 @@ public final class Looking extends ActiveRole {
                 && designated != members.self()
                 && designated == vote.leader()
                 && members.isVoter(designated)
-                && !ofRound.containsKey(designated)) {
+                && !tally.hasVoted(designated)) {
             // The designated leader has failed. Only a new round resets the votes that the other servers have cast for
             // it.
             designated = Membership.NO_SERVER;
@@ -514,7 +461,7 @@ public final class Looking extends ActiveRole {
             propose(initial);
             return;
         }
-        boolean hopeless = members.isVoter(vote.leader()) && !isKnown(vote) && isOpposed(vote);
+        boolean hopeless = members.isVoter(vote.leader()) && !isKnown(vote) && tally.isOpposed(vote);
         if (knownOnly || hopeless) {
             knownOnly = !knownOnly;
             propose(best(vote));
@@ -526,26 +473,13 @@ public final class Looking extends ActiveRole {
     /** Returns the best of the given vote, the initial vote and the votes received in this round. */
     private Vote best(Vote vote) {
         Vote best = beats(initial, vote) ? initial : vote;
-        for (ElectionNotification received : ofRound.values()) {
+        for (ElectionNotification received : tally.votes().values()) {
             Vote other = new Vote(received.leader(), received.zxid(), received.peerEpoch());
-            if (received.state() == PeerState.LOOKING && mayLead(other.leader()) && beats(other, best)) {
+            if (received.state() == PeerState.LOOKING && tally.mayLead(other.leader()) && beats(other, best)) {
                 best = other;
             }
         }
         return best;
-    }
-
-    /** Returns false for another server that abstains, and for this one if it may have lost data. Earlier votes may still name it. */
-    private boolean mayLead(long serverId) {
-        return serverId == members.self() ? !election.eligibility().abstains() : !abstaining.contains(serverId);
-    }
-
-    /**
-     * Returns whether so many servers are known to vote differently that the remaining servers cannot form a quorum.
-     */
-    private boolean isOpposed(Vote vote) {
-        return !members.quorum()
-                .holds(id -> (agrees(id, vote) || !ofRound.containsKey(id)) && !election.onlyObserves(id));
     }
 
     /**
@@ -553,7 +487,7 @@ public final class Looking extends ActiveRole {
      */
     private void considerVotes() {
         Vote vote = election.vote();
-        LongPredicate agrees = id -> agrees(id, vote);
+        LongPredicate agrees = id -> tally.agrees(id, vote);
         if (!members.isVoter(vote.leader())
                 || awaitsOriginOf(vote.leader())
                 || !members.quorum().holds(id -> agrees.test(id) && !election.onlyObserves(id))) {
@@ -566,7 +500,7 @@ public final class Looking extends ActiveRole {
                 return;
             }
         }
-        decide(vote, election.round(), ofRound);
+        decide(vote, election.round(), tally.votes());
     }
 
     /**
@@ -579,18 +513,7 @@ public final class Looking extends ActiveRole {
                 && (storage.floor().origin() != HistoryOrigin.UNKNOWN
                         || election.emptyHistory().mayDiscard()
                         || members.isProvisional())
-                && !ofRound.containsKey(candidate);
-    }
-
-    private boolean agrees(long serverId, Vote vote) {
-        if (serverId == members.self()) {
-            return true;
-        }
-        ElectionNotification received = ofRound.get(serverId);
-        return received != null
-                && received.leader() == vote.leader()
-                && received.zxid() == vote.zxid()
-                && received.peerEpoch() == vote.peerEpoch();
+                && !tally.hasVoted(candidate);
     }
 
     /**
@@ -601,9 +524,10 @@ public final class Looking extends ActiveRole {
     private void settledVote(long serverId, ElectionNotification received) {
         Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
         if (received.round() == election.round()) {
-            ofRound.put(serverId, received);
-            if (members.activeQuorum().holds(id -> inRound(id, vote, received)) && leads(ofRound, received)) {
-                decide(vote, received.round(), ofRound);
+            tally.add(serverId, received);
+            if (members.activeQuorum().holds(id -> tally.inRound(id, vote, received))
+                    && leads(tally.votes(), received)) {
+                decide(vote, received.round(), tally.votes());
                 return;
             }
         }
@@ -612,21 +536,6 @@ public final class Looking extends ActiveRole {
         if (members.activeQuorum().holds(id -> sameSettled(settled.get(id), received)) && leads(settled, received)) {
             decide(vote, received.round(), settled);
         }
-    }
-
-    /**
-     * Returns whether a voter supports the leader that a following or leading server reported in this round. This
-     * server's own vote counts too.
-     */
-    private boolean inRound(long serverId, Vote vote, ElectionNotification received) {
-        if (serverId == members.self()) {
-            return election.vote().equals(vote);
-        }
-        ElectionNotification other = ofRound.get(serverId);
-        return other != null
-                && other.leader() == received.leader()
-                && (other.state() != PeerState.LOOKING
-                        || (other.zxid() == received.zxid() && other.peerEpoch() == received.peerEpoch()));
     }
 
     private static boolean sameSettled(@Nullable ElectionNotification one, ElectionNotification other) {
@@ -646,7 +555,7 @@ public final class Looking extends ActiveRole {
         if (received.leader() == members.self()) {
             // The other servers may have elected this server before it lost its data. The zxid does not show that if
             // its log was empty at that time.
-            return mayLead(received.leader())
+            return tally.mayLead(received.leader())
                     && received.round() == election.round()
                     && received.zxid() <= storage.log().lastZxid();
         }

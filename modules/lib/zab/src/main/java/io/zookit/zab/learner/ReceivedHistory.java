@@ -4,7 +4,6 @@ import io.zookit.model.Zxid;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
-import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 
@@ -132,7 +131,7 @@ final class ReceivedHistory {
         if (zxid == storage.log().lastZxid()) {
             return true;
         }
-        if (!History.follows(zxid, storage.log().lastZxid())) {
+        if (!Zxid.follows(zxid, storage.log().lastZxid())) {
             link.abandon("the leader sends " + Zxid.text(zxid) + " after "
                     + Zxid.text(storage.log().lastZxid()) + ": transactions are missing in between");
             return false;

@@ -41,14 +41,6 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
     }
 
     /**
-     * Returns whether a zxid may directly follow another. Zxids are never skipped, and each epoch starts with counter
-     * 1. Zab relies on this: a server that has a transaction also has everything that precedes it in the history.
-     */
-    public static boolean follows(long next, long previous) {
-        return next == previous + 1 || (Zxid.epoch(next) > Zxid.epoch(previous) && Zxid.counter(next) == 1);
-    }
-
-    /**
      * Returns the highest zxid of this history that is at most the given one.
      *
      * @param zxid at least {@link #afterZxid}
@@ -82,7 +74,7 @@ public record History(long afterZxid, long lastZxid, List<Long> epochEnds) {
         return epochEnds.isEmpty() ? afterZxid : Math.max(afterZxid, Zxid.of(Zxid.epoch(epochEnds.get(0)), 1));
     }
 
-    /** Returns this history extended by a transaction that {@link #follows} the last one. */
+    /** Returns this history extended by a transaction that {@link Zxid#follows} the last one. */
     public History with(long zxid) {
         List<Long> ends = new ArrayList<>(epochEnds);
         if (!ends.isEmpty() && Zxid.epoch(ends.get(ends.size() - 1)) == Zxid.epoch(zxid)) {

@@ -129,7 +129,7 @@ public final class LocalLog {
 
     public void append(long zxid, byte[] record) {
         Check.state(!isBusy(), "nothing is appended while the log is being truncated or replaced");
-        if (!History.follows(zxid, lastZxid)) {
+        if (!Zxid.follows(zxid, lastZxid)) {
             throw new IllegalStateException(
                     Zxid.text(zxid) + " does not follow " + Zxid.text(lastZxid) + " in the log");
         }

@@ -127,7 +127,7 @@ class SyncPlanTest {
                     epoch += 1 + random.nextInt(2);
                     next = z(epoch, 1);
                 }
-                assertTrue(History.follows(next, history.lastZxid()));
+                assertTrue(Zxid.follows(next, history.lastZxid()));
                 history = history.with(next);
                 points.add(next);
             }
@@ -151,12 +151,12 @@ class SyncPlanTest {
 
     @Test
     void syncNeverCrossesALogGap() {
-        assertTrue(History.follows(z(1, 4), z(1, 3)));
-        assertTrue(History.follows(z(7, 1), z(1, 3)));
-        assertEquals(false, History.follows(z(1, 5), z(1, 3)));
-        assertEquals(false, History.follows(z(7, 2), z(1, 3)));
-        assertEquals(false, History.follows(z(1, 3), z(1, 3)));
-        assertEquals(false, History.follows(z(1, 1), z(2, 3)));
+        assertTrue(Zxid.follows(z(1, 4), z(1, 3)));
+        assertTrue(Zxid.follows(z(7, 1), z(1, 3)));
+        assertEquals(false, Zxid.follows(z(1, 5), z(1, 3)));
+        assertEquals(false, Zxid.follows(z(7, 2), z(1, 3)));
+        assertEquals(false, Zxid.follows(z(1, 3), z(1, 3)));
+        assertEquals(false, Zxid.follows(z(1, 1), z(2, 3)));
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.zookit.simulator.check;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.storage.History;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -51,7 +50,7 @@ final class ContiguityChecker implements Checker {
     }
 
     private static void check(ServerView server, String does, long previous, long next) {
-        if (!History.follows(next, previous)) {
+        if (!Zxid.follows(next, previous)) {
             throw server.breaks("I4", does + " " + Zxid.text(next) + " after " + Zxid.text(previous));
         }
     }

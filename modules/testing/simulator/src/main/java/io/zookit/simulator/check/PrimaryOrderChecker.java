@@ -3,7 +3,6 @@ package io.zookit.simulator.check;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.LoggedTxn;
-import io.zookit.zab.storage.History;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,7 +40,7 @@ final class PrimaryOrderChecker implements Checker {
         if (!Arrays.equals(proposed.get(txn.zxid()), txn.record())) {
             throw new Violation("I11b", who + ", which no leader has proposed like that");
         }
-        if (!History.follows(txn.zxid(), delivered)) {
+        if (!Zxid.follows(txn.zxid(), delivered)) {
             throw new Violation("I11b", who + " after " + Zxid.text(delivered));
         }
         delivered = txn.zxid();

@@ -3,7 +3,6 @@ package io.zookit.simulator.explore;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.StoredTxn;
-import io.zookit.zab.storage.History;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -92,7 +91,7 @@ final class SmallRules {
     /** Checks I4: the log has no gap. */
     void appends(SmallServer server, long previous, long zxid) {
         require(
-                History.follows(zxid, previous),
+                Zxid.follows(zxid, previous),
                 "I4",
                 () -> "server " + server.id() + " logs " + Zxid.text(zxid) + " after " + Zxid.text(previous));
     }

@@ -99,7 +99,7 @@ final class MemberMistakes {
                     List.of(new Edit(
                             ENSEMBLE,
                             "StoredHistory",
-                            "History.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous)",
+                            "Zxid.follows(zxid, previous) && (Zxid.epoch(zxid) == Zxid.epoch(previous) || afterZxid() <= previous)",
                             "zxid > 0"))),
             entry(
                     Mutant.SYNC_LEAVES_OUT_A_TRANSACTION,

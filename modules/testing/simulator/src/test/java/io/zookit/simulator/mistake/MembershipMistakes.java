@@ -15,7 +15,8 @@ final class MembershipMistakes {
                     "!text.equals(saved)",
                     "!text.equals(saved) && next.undecided().isEmpty()")),
             Mutant.NEW_VOTERS_DO_NOT_HELP,
-            List.of(new Edit("zab", "Looking", "MembershipRules.newVotersMayHelp(members.known(), hasData)", "false")),
+            List.of(new Edit(
+                    "zab", "VoteTally", "MembershipRules.newVotersMayHelp(members.known(), hasData)", "false")),
             Mutant.UNCHANGED_LINES_UNDO_A_RECONFIGURATION,
             List.of(new Edit(
                     "ensemble",

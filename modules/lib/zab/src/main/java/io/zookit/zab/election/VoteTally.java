@@ -1,0 +1,145 @@
+package io.zookit.zab.election;
+
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.PeerState;
+import io.zookit.zab.tracker.MembershipTracker;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+
+/** The votes and abstentions of one election round, and the quorums that they allow. */
+final class VoteTally {
+    private final MembershipTracker members;
+    private final Election election;
+
+    /** The latest vote of each server in this round, whether it is looking or already has a leader. */
+    private final Map<Long, ElectionNotification> ofRound = new TreeMap<>();
+
+    /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
+    private final SortedSet<Long> abstaining = new TreeSet<>();
+
+    /** The abstaining voters that lack all or part of the data. */
+    private final SortedSet<Long> withoutData = new TreeSet<>();
+
+    VoteTally(MembershipTracker members, Election election) {
+        this.members = members;
+        this.election = election;
+    }
+
+    void add(long serverId, ElectionNotification vote) {
+        ofRound.put(serverId, vote);
+    }
+
+    void addAbstention(long serverId, boolean hasLostData) {
+        ofRound.remove(serverId);
+        abstaining.add(serverId);
+        if (hasLostData) {
+            withoutData.add(serverId);
+        } else {
+            withoutData.remove(serverId);
+        }
+    }
+
+    void removeAbstention(long serverId) {
+        abstaining.remove(serverId);
+        withoutData.remove(serverId);
+    }
+
+    void clear() {
+        ofRound.clear();
+        abstaining.clear();
+        withoutData.clear();
+    }
+
+    Map<Long, ElectionNotification> votes() {
+        return Collections.unmodifiableMap(ofRound);
+    }
+
+    boolean hasVoted(long serverId) {
+        return ofRound.containsKey(serverId);
+    }
+
+    boolean abstains(long serverId) {
+        return abstaining.contains(serverId);
+    }
+
+    boolean needsNewVoters() {
+        LongPredicate hasData = id -> id == members.self()
+                || (isLooking(id) && Objects.requireNonNull(ofRound.get(id)).zxid() > 0);
+        return !members.activeQuorum().holds(hasData)
+                && members.newest() == members.active()
+                && MembershipRules.newVotersMayHelp(members.known(), hasData);
+    }
+
+    boolean needsAbstainersToReconfigure() {
+        if (members.newest() == members.active()) {
+            return false;
+        }
+        LongPredicate votes = id -> id == members.self() || isLooking(id);
+        // An observer that lacks the reconfiguration has acknowledged nothing as a voter.
+        LongPredicate mayHaveMore = id -> abstaining.contains(id) && !election.onlyObserves(id);
+        return members.voters().stream().allMatch(id -> votes.test(id) || abstaining.contains(id))
+                && members.voters().stream().anyMatch(mayHaveMore::test)
+                && !members.quorum().holds(id -> votes.test(id) && !election.onlyObserves(id))
+                && !members.activeQuorum().holds(mayHaveMore)
+                && !members.newestQuorum().holds(mayHaveMore);
+    }
+
+    private boolean isLooking(long voter) {
+        ElectionNotification received = ofRound.get(voter);
+        return received != null && received.state() == PeerState.LOOKING;
+    }
+
+    boolean hasEveryVoterResponded() {
+        for (long voter : members.voters()) {
+            if (voter != members.self() && !isLooking(voter) && !withoutData.contains(voter)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns false for another server that abstains, and for this one if it may have lost data. Earlier votes may still name it. */
+    boolean mayLead(long serverId) {
+        return serverId == members.self() ? !election.eligibility().abstains() : !abstaining.contains(serverId);
+    }
+
+    /**
+     * Returns whether so many servers are known to vote differently that the remaining servers cannot form a quorum.
+     */
+    boolean isOpposed(Vote vote) {
+        return !members.quorum()
+                .holds(id -> (agrees(id, vote) || !ofRound.containsKey(id)) && !election.onlyObserves(id));
+    }
+
+    boolean agrees(long serverId, Vote vote) {
+        if (serverId == members.self()) {
+            return true;
+        }
+        ElectionNotification received = ofRound.get(serverId);
+        return received != null
+                && received.leader() == vote.leader()
+                && received.zxid() == vote.zxid()
+                && received.peerEpoch() == vote.peerEpoch();
+    }
+
+    /**
+     * Returns whether a voter supports the leader that a following or leading server reported in this round. This
+     * server's own vote counts too.
+     */
+    boolean inRound(long serverId, Vote vote, ElectionNotification received) {
+        if (serverId == members.self()) {
+            return election.vote().equals(vote);
+        }
+        ElectionNotification other = ofRound.get(serverId);
+        return other != null
+                && other.leader() == received.leader()
+                && (other.state() != PeerState.LOOKING
+                        || (other.zxid() == received.zxid() && other.peerEpoch() == received.peerEpoch()));
+    }
+}
