@@ -65,12 +65,20 @@ public final class MutantSeeds {
                 .toList();
     }
 
-    /** Returns the first of the seeds that detects a mutant, or {@code null} if none does. */
+    /**
+     * Returns the first of the seeds that detects a mutant, or {@code null} if none does.
+     *
+     * @throws SimulationFailure if that seed also fails without the mutant, which is a bug of the server or the simulator
+     */
     static @Nullable Found find(Mutant mutant, LongStream seeds) {
         long[] tried = seeds.toArray();
-        return StorageMistakes.has(mutant)
+        Found found = StorageMistakes.has(mutant)
                 ? StorageMistakes.with(mutant, () -> firstFailure(tried))
                 : MistakenServers.find(mutant, tried, STEPS);
+        if (found != null) {
+            Simulation.run(SimulationOptions.of(found.seed(), STEPS));
+        }
+        return found;
     }
 
     private static @Nullable Found firstFailure(long[] seeds) {
