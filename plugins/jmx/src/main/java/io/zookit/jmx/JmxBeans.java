@@ -65,13 +65,13 @@ final class JmxBeans implements MetricsExporter {
             synchronized (this) {
                 tree = new BeanTree(server, new Connections(server, clock, connectionsMax));
             }
-            Thread looking = threads.newThread(() -> keep(server));
-            thread = looking;
-            looking.start();
+            Thread poller = threads.newThread(() -> pollUntilClosed(server));
+            thread = poller;
+            poller.start();
         }
     }
 
-    private synchronized void keep(WatchedServer server) {
+    private synchronized void pollUntilClosed(WatchedServer server) {
         try {
             while (!closed) {
                 poll(server);
@@ -177,12 +177,12 @@ final class JmxBeans implements MetricsExporter {
     @Override
     public void close() {
         closed = true;
-        Thread looking = thread;
-        if (looking != null) {
+        Thread poller = thread;
+        if (poller != null) {
             // The thread may be waiting for a response that a stopping server will never send.
-            looking.interrupt();
+            poller.interrupt();
             try {
-                looking.join();
+                poller.join();
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
             }

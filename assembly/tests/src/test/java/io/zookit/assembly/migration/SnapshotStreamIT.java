@@ -76,8 +76,11 @@ class SnapshotStreamIT {
             // Data, stat and list; the stat is czxid, mzxid, ctime, mtime, version, cversion, aversion, owner and more.
             String[] parts = line.split(" ", 3);
             String[] stat = parts[1].split(",", -1);
-            if (stat[7].equals("0")) {
-                lasting.put(path, parts[0] + " " + stat[4] + " " + stat[6] + " " + parts[2]);
+            String version = stat[4];
+            String aclVersion = stat[6];
+            String ephemeralOwner = stat[7];
+            if (ephemeralOwner.equals("0")) {
+                lasting.put(path, parts[0] + " " + version + " " + aclVersion + " " + parts[2]);
             }
         });
         return lasting;

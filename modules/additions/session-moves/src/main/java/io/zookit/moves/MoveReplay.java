@@ -112,7 +112,7 @@ final class MoveReplay {
             ReadContext earlier = replay.context(context, new EarlierTree(context.tree(), writeZxid));
             ErrorCode size = reads.checkSize(relay.connection, read, earlier);
             JuteWriter body = replies.begin(relay.connection, read.xid(), replay.zxid());
-            replies.end(relay.connection, size == ErrorCode.OK ? read.answer(earlier, body) : size);
+            replies.end(relay.connection, size == ErrorCode.OK ? read.respond(earlier, body) : size);
         } else {
             relay.refuseMove(MoveRefusal.permanent("the member no longer has the state before a write"));
         }

@@ -148,7 +148,10 @@ final class RelayFixture {
 
     /** Returns a relay that has requested a conditional move. */
     Relay move(long sessionId) {
-        return move(sessionId, new RelayConnect.Move(0, 1, 0, false, false));
+        return move(
+                sessionId,
+                new RelayConnect.Move(
+                        /* cursor= */ 0, /* attempt= */ 1, 0, /* hasWatches= */ false, /* hasWrites= */ false));
     }
 
     Relay move(long sessionId, RelayConnect.Move move) {

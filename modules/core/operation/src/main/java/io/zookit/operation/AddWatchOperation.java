@@ -28,7 +28,7 @@ final class AddWatchOperation implements ReadOperation<AddWatchOperation.AddWatc
     }
 
     @Override
-    public ErrorCode answer(AddWatch request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(AddWatch request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         boolean known = request.mode() == PERSISTENT || request.mode() == PERSISTENT_RECURSIVE;
         if (path == null || !known) {

@@ -55,7 +55,7 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
     }
 
     @Override
-    public ErrorCode answer(Control request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(Control request, ReadContext context, JuteWriter reply) {
         Znode config = context.find(ZnodePath.CONFIG);
         Caller caller = context.caller();
         MemberQuery query = request.query();

@@ -228,7 +228,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     }
 
     @Override
-    public void writeReply(Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Outcome outcome, JuteWriter reply) {
         reply.writeString(outcome.path());
         if (code != OpCode.CREATE && outcome.stat() != null) {
             reply.writeStat(outcome.stat());

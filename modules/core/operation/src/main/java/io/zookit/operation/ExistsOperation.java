@@ -21,7 +21,7 @@ final class ExistsOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         if (path == null) {
             return ErrorCode.MARSHALLING_ERROR;

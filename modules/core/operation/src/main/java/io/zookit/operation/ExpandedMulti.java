@@ -102,7 +102,7 @@ final class ExpandedMulti {
      *
      * @param standard writes the result of a successful standard part
      */
-    static void writeReply(
+    static void writeResponse(
             List<Part<?>> parts,
             Txn.Multi txn,
             Outcome outcome,

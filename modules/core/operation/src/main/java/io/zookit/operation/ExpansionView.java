@@ -97,7 +97,7 @@ final class ExpansionView implements WriteView {
         Set<String> names = new LinkedHashSet<>();
         Znode committed = pending.committed(path);
         if (committed != null) {
-            work.decode(committed.childNameBytes());
+            work.checkNameBytes(committed.childNameBytes());
             work.spend(
                     committed.childCount(), committed.childNameBytes() + (long) committed.childCount() * path.length());
             addExisting(path, committed.childNames(), names);

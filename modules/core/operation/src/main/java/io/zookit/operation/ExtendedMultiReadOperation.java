@@ -70,12 +70,12 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
         @Override
         public long measure(ReadContext context, ExtensionWork work) {
             boolean readable = context.mayRead(request.path(), context.find(request.path())) == ErrorCode.OK;
-            return readable ? Math.max(0, operation.answerBytes(request, context)) : 0;
+            return readable ? Math.max(0, operation.responseBytes(request, context)) : 0;
         }
 
         @Override
         public ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter reply) {
-            return operation.answer(request, context, reply);
+            return operation.respond(request, context, reply);
         }
     }
 
@@ -132,8 +132,8 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
     }
 
     @Override
-    public ErrorCode answer(MultiRead request, ReadContext context, JuteWriter reply) {
-        answerBytes(request, context);
+    public ErrorCode respond(MultiRead request, ReadContext context, JuteWriter reply) {
+        responseBytes(request, context);
         return request.size().withinLimit(context, work -> serve(request, context, work, reply));
     }
 
@@ -155,7 +155,7 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
     }
 
     @Override
-    public long answerBytes(MultiRead request, ReadContext context) {
+    public long responseBytes(MultiRead request, ReadContext context) {
         return request.size().bytes(context, work -> {
             long bytes = 0;
             for (Part part : request.parts()) {

@@ -50,13 +50,13 @@ final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperati
     }
 
     @Override
-    public ErrorCode answer(Read request, ReadContext context, JuteWriter reply) {
-        answerBytes(request, context);
+    public ErrorCode respond(Read request, ReadContext context, JuteWriter reply) {
+        responseBytes(request, context);
         return request.size().withinLimit(context, work -> serve(request, context, work, reply));
     }
 
     @Override
-    public long answerBytes(Read request, ReadContext context) {
+    public long responseBytes(Read request, ReadContext context) {
         return request.size().bytes(context, work -> measure(request, context, work));
     }
 

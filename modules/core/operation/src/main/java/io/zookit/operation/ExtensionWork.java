@@ -52,7 +52,7 @@ final class ExtensionWork {
     }
 
     /** Checks the size of a list of names that is about to be copied as a whole. */
-    void decode(long nameBytes) {
+    void checkNameBytes(long nameBytes) {
         if (nameBytes > DECODED_NAME_BYTES_MAX) {
             throw new Exceeded();
         }

@@ -159,12 +159,12 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
     }
 
     @Override
-    public void writeReply(Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Outcome outcome, JuteWriter reply) {
         throw new IllegalStateException("the response depends on the request");
     }
 
     @Override
-    public void writeReply(Write request, Txn txn, Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Write request, Txn txn, Outcome outcome, JuteWriter reply) {
         // The last part only marks the end of the changes.
         request.respond((Txn.Multi) txn, outcome, 0, outcome.parts().size() - 1, reply);
     }

@@ -26,7 +26,7 @@ final class GetAclOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         Znode node = context.find(path);
         if (path == null || node == null) {

@@ -20,7 +20,7 @@ final class GetAllChildrenNumberOperation implements ReadOperation<PathRequest> 
     }
 
     @Override
-    public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         Znode node = context.find(path);
         ErrorCode mayRead = context.mayRead(path, node);

@@ -45,7 +45,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
     }
 
     @Override
-    public ErrorCode answer(ChangesSince request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(ChangesSince request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         if (path == null) {
             return ErrorCode.MARSHALLING_ERROR;

@@ -35,7 +35,7 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         Znode node = context.find(path);
         ErrorCode mayRead = context.mayRead(path, node);
@@ -58,7 +58,7 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public long answerBytes(PathRequest request, ReadContext context) {
+    public long responseBytes(PathRequest request, ReadContext context) {
         Znode node = context.find(request.path());
         return node == null ? 0 : (long) Integer.BYTES * node.childCount() + node.childNameBytes();
     }
@@ -66,6 +66,6 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
     @Override
     public long readableBytes(PathRequest request, ReadContext context) {
         boolean readable = context.mayRead(request.path(), context.find(request.path())) == ErrorCode.OK;
-        return readable ? answerBytes(request, context) : 0;
+        return readable ? responseBytes(request, context) : 0;
     }
 }

@@ -28,7 +28,7 @@ final class GetDataOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
         String path = request.path();
         Znode node = context.find(path);
         ErrorCode mayRead = context.mayRead(path, node);
@@ -51,7 +51,7 @@ final class GetDataOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public long answerBytes(PathRequest request, ReadContext context) {
+    public long responseBytes(PathRequest request, ReadContext context) {
         Znode node = context.find(request.path());
         return node == null ? 0 : node.dataLength();
     }

@@ -23,7 +23,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
     }
 
     @Override
-    public ErrorCode answer(NameRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(NameRequest request, ReadContext context, JuteWriter reply) {
         String requested = request.path();
         // A prefix that is empty or the root after trimming matches everything. Any other prefix is used untrimmed.
         String prefix = requested == null || isBlankOrRoot(requested.trim()) ? "" : requested;
@@ -38,7 +38,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
     }
 
     @Override
-    public long answerBytes(NameRequest request, ReadContext context) {
+    public long responseBytes(NameRequest request, ReadContext context) {
         long bytes = 0;
         for (String path : context.znodes().ephemerals(context.caller().sessionId())) {
             bytes += Integer.BYTES + path.getBytes(StandardCharsets.UTF_8).length;

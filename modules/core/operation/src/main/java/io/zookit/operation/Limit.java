@@ -21,17 +21,17 @@ public enum Limit {
     /** The memory of the writes that other members have forwarded to this leader. */
     FORWARDED_BYTES("forwarded_writes_rejected", ""),
     /** The total size of responses that clients have not read yet. */
-    UNREAD_ANSWERS("large_answers_delayed", "limits.unreadAnswerBytes"),
+    UNREAD_RESPONSES("large_answers_delayed", "limits.unreadAnswerBytes"),
     /** The time for which a client may leave its responses unread. */
     SLOW_CLIENT("slow_clients_closed", ""),
     /** The size of one response. */
-    ANSWER_BYTES("answers_too_long_rejected", "limits.unreadAnswerBytes"),
+    RESPONSE_BYTES("answers_too_long_rejected", "limits.unreadAnswerBytes"),
     /** The time a request may wait before it is processed. */
     WAITING_TIME("throttled_ops", "throttled_op_wait_time"),
     /** The age after which a request is stale, because its client no longer waits for the response. */
     STALE("stale_requests_dropped", "request_throttle_drop_stale"),
     /** The requirement to authenticate before sending other requests. */
-    PROOF("unauthenticated_requests_rejected", "enforce.auth.schemes"),
+    UNAUTHENTICATED("unauthenticated_requests_rejected", "enforce.auth.schemes"),
     /** The policies of the authorization plugins. */
     AUTHORIZATION("authorization_denied_count", "plugin.authorization"),
     /** The conditions under which a gateway may forward a client. */
@@ -79,7 +79,7 @@ public enum Limit {
 
     /** Returns whether the limit only applies backpressure, which is normal operation and not logged as a warning. */
     public boolean onlyDelays() {
-        return this == REQUESTS || this == LARGE_REQUEST_BYTES || this == UNREAD_ANSWERS;
+        return this == REQUESTS || this == LARGE_REQUEST_BYTES || this == UNREAD_RESPONSES;
     }
 
     /** Returns the limit under which violations are counted in report-only mode. */

@@ -11,5 +11,5 @@ public interface MemberChange {
      *
      * @param zxid the zxid of the transaction that would carry the change
      */
-    MembershipAnswer answer(MembershipRequest request, long zxid);
+    MembershipAnswer respond(MembershipRequest request, long zxid);
 }

@@ -225,7 +225,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
     }
 
     @Override
-    public void writeReply(Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Outcome outcome, JuteWriter reply) {
         for (Outcome part : outcome.parts()) {
             writePart(part, reply);
         }
@@ -233,11 +233,11 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
     }
 
     @Override
-    public void writeReply(Multi request, Txn txn, Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Multi request, Txn txn, Outcome outcome, JuteWriter reply) {
         if (request.usesExtension() && txn instanceof Txn.Multi multi) {
-            ExpandedMulti.writeReply(request.parts(), multi, outcome, reply, this::writePart);
+            ExpandedMulti.writeResponse(request.parts(), multi, outcome, reply, this::writePart);
         } else {
-            writeReply(outcome, reply);
+            writeResponse(outcome, reply);
         }
     }
 
@@ -254,7 +254,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         MultiHeader.result(resultType).write(reply);
         WriteOperation<?> operation = parts.get(part.type());
         if (operation != null) {
-            operation.writeReply(part, reply);
+            operation.writeResponse(part, reply);
         }
     }
 }

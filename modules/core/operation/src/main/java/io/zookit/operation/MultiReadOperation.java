@@ -54,11 +54,11 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
     }
 
     @Override
-    public ErrorCode answer(MultiRead request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(MultiRead request, ReadContext context, JuteWriter reply) {
         for (Part part : request.parts()) {
             int start = reply.size();
             MultiHeader.result(part.operation().code()).write(reply);
-            ErrorCode error = part.operation().answer(part.request(), context, reply);
+            ErrorCode error = part.operation().respond(part.request(), context, reply);
             if (error == ErrorCode.MARSHALLING_ERROR) {
                 return error;
             }
@@ -72,10 +72,10 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
     }
 
     @Override
-    public long answerBytes(MultiRead request, ReadContext context) {
+    public long responseBytes(MultiRead request, ReadContext context) {
         long bytes = 0;
         for (Part part : request.parts()) {
-            bytes += part.operation().answerBytes(part.request(), context);
+            bytes += part.operation().responseBytes(part.request(), context);
         }
         return bytes;
     }
@@ -86,7 +86,7 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
         for (Part part : request.parts()) {
             String path = part.request().path();
             if (context.mayRead(path, context.find(path)) == ErrorCode.OK) {
-                bytes += Math.max(0, part.operation().answerBytes(part.request(), context));
+                bytes += Math.max(0, part.operation().responseBytes(part.request(), context));
             }
         }
         return bytes;

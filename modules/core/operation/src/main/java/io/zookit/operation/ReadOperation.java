@@ -16,7 +16,7 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
      * @param reply receives the response body, which is discarded unless the result is OK
      * @return OK or the error code
      */
-    ErrorCode answer(R request, ReadContext context, JuteWriter reply);
+    ErrorCode respond(R request, ReadContext context, JuteWriter reply);
 
     /** Returns whether the operation can be served only by a standalone server or by an ensemble that has a leader. */
     default boolean needsLeader() {
@@ -28,7 +28,7 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
      *
      * @param appliedZxid the zxid of the last applied transaction
      */
-    default long replyZxid(long appliedZxid) {
+    default long responseZxid(long appliedZxid) {
         return appliedZxid;
     }
 
@@ -41,7 +41,7 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
      * Returns the approximate size that the response would have now, or 0 if it is always small. Runs on the state
      * thread.
      */
-    default long answerBytes(R request, ReadContext context) {
+    default long responseBytes(R request, ReadContext context) {
         return 0;
     }
 
@@ -51,6 +51,6 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
      * the size of those znodes.
      */
     default long readableBytes(R request, ReadContext context) {
-        return answerBytes(request, context);
+        return responseBytes(request, context);
     }
 }

@@ -41,14 +41,14 @@ public final class ReadRequest<B extends RequestBody> extends Request {
         return operation.needsLeader();
     }
 
-    /** Serves the request with {@link ReadOperation#answer}. */
-    public ErrorCode answer(ReadContext context, JuteWriter reply) {
-        return body == null ? ErrorCode.MARSHALLING_ERROR : operation.answer(body, context, reply);
+    /** Serves the request with {@link ReadOperation#respond}. */
+    public ErrorCode respond(ReadContext context, JuteWriter reply) {
+        return body == null ? ErrorCode.MARSHALLING_ERROR : operation.respond(body, context, reply);
     }
 
     /** Returns the approximate size that the response would have now, or 0 if it is always small. */
-    public long answerBytes(ReadContext context) {
-        return body == null ? 0 : operation.answerBytes(body, context);
+    public long responseBytes(ReadContext context) {
+        return body == null ? 0 : operation.responseBytes(body, context);
     }
 
     /** Returns the result of {@link ReadOperation#readableBytes}. */
@@ -61,8 +61,8 @@ public final class ReadRequest<B extends RequestBody> extends Request {
      *
      * @param appliedZxid the zxid of the last applied transaction
      */
-    public long replyZxid(long appliedZxid) {
-        return operation.replyZxid(appliedZxid);
+    public long responseZxid(long appliedZxid) {
+        return operation.responseZxid(appliedZxid);
     }
 
     /** Returns whether the connection is closed after a response with the given result. */

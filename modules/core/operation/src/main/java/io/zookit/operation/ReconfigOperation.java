@@ -48,7 +48,7 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
     @Override
     public Txn prepare(Reconfig request, PrepareContext context) {
         MembershipAnswer answer =
-                context.members().answer(request.wish(), context.header().zxid());
+                context.members().respond(request.wish(), context.header().zxid());
         if (answer instanceof MembershipAnswer.Refused refused) {
             return Rejection.of(refused.error());
         }
@@ -64,13 +64,13 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
     }
 
     @Override
-    public void writeReply(Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Outcome outcome, JuteWriter reply) {
         throw new IllegalStateException("the reply to a reconfiguration repeats what was written");
     }
 
     /** Writes the same response as a getData of the config znode. */
     @Override
-    public void writeReply(Txn txn, Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Txn txn, Outcome outcome, JuteWriter reply) {
         reply.writeBuffer(((Txn.SetData) txn).data());
         reply.writeStat(Objects.requireNonNull(outcome.stat(), "a znode that was written has a stat"));
     }

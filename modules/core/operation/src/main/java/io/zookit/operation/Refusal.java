@@ -64,7 +64,7 @@ public final class Refusal implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode answer(RequestBody request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
         body.accept(reply);
         return error;
     }

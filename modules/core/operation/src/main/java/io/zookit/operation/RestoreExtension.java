@@ -227,8 +227,8 @@ final class RestoreExtension {
         }
 
         @Override
-        public void writeReply(Outcome outcome, JuteWriter reply) {
-            standard.writeReply(outcome, reply);
+        public void writeResponse(Outcome outcome, JuteWriter reply) {
+            standard.writeResponse(outcome, reply);
         }
     }
 
@@ -245,7 +245,7 @@ final class RestoreExtension {
         }
 
         @Override
-        public ErrorCode answer(PathRequest request, ReadContext context, JuteWriter reply) {
+        public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
             Znode node = context.find(request.path());
             ErrorCode mayRead = context.mayRead(request.path(), node);
             if (node == null || mayRead != ErrorCode.OK) {
@@ -273,8 +273,8 @@ final class RestoreExtension {
         }
 
         @Override
-        public long answerBytes(PathRequest request, ReadContext context) {
-            return standard.answerBytes(request, context);
+        public long responseBytes(PathRequest request, ReadContext context) {
+            return standard.responseBytes(request, context);
         }
     }
 }

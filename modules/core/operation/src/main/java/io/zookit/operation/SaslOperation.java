@@ -23,12 +23,12 @@ final class SaslOperation implements ReadOperation<SaslToken> {
 
     /** Returns 0, because the client protocol's SASL response carries no zxid. */
     @Override
-    public long replyZxid(long appliedZxid) {
+    public long responseZxid(long appliedZxid) {
         return 0;
     }
 
     @Override
-    public ErrorCode answer(SaslToken request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(SaslToken request, ReadContext context, JuteWriter reply) {
         reply.writeBuffer(request.token());
         return ErrorCode.OK;
     }

@@ -26,7 +26,7 @@ final class SyncOperation implements ReadOperation<NameRequest> {
     }
 
     @Override
-    public ErrorCode answer(NameRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(NameRequest request, ReadContext context, JuteWriter reply) {
         reply.writeString(request.path());
         return ErrorCode.OK;
     }

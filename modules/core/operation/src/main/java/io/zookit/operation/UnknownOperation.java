@@ -22,12 +22,12 @@ enum UnknownOperation implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode answer(RequestBody request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
         return ErrorCode.UNIMPLEMENTED;
     }
 
     @Override
-    public long replyZxid(long appliedZxid) {
+    public long responseZxid(long appliedZxid) {
         return ZXID;
     }
 

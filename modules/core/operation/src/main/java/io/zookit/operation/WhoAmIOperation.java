@@ -20,7 +20,7 @@ final class WhoAmIOperation implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode answer(RequestBody request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
         List<Id> identities = context.caller().identities();
         reply.writeInt(identities.size());
         for (Id identity : identities) {

@@ -94,10 +94,10 @@ public final class WriteRequest<B extends RequestBody> extends Request {
         return body == null ? new Refusal(code(), reason) : operation.growthRefusal(body, reason);
     }
 
-    /** Writes the response body with {@link WriteOperation#writeReply(Txn, Outcome, JuteWriter)}. */
-    public void writeReply(Txn txn, Outcome outcome, JuteWriter reply) {
+    /** Writes the response body with {@link WriteOperation#writeResponse(Txn, Outcome, JuteWriter)}. */
+    public void writeResponse(Txn txn, Outcome outcome, JuteWriter reply) {
         if (body != null) {
-            operation.writeReply(body, txn, outcome, reply);
+            operation.writeResponse(body, txn, outcome, reply);
         }
     }
 

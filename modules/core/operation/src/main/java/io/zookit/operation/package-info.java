@@ -4,9 +4,9 @@
  *
  * <ul>
  *   <li>{@code Operation.decode} parses the request body, on a transport thread.
- *   <li>{@code ReadOperation.answer} serves a read, on the state thread.
+ *   <li>{@code ReadOperation.respond} serves a read, on the state thread.
  *   <li>{@code WriteOperation.prepare} turns a write into a transaction, on the state thread.
- *   <li>{@code WriteOperation.writeReply} writes the response, after the transaction has been applied.
+ *   <li>{@code WriteOperation.writeResponse} writes the response, after the transaction has been applied.
  * </ul>
  */
 @NullMarked

@@ -71,7 +71,8 @@ class GetChangesOperationTest {
                 new Reader(),
                 new RequestLimits(0, 0, false, (limit, what) -> {}));
         assertEquals(
-                ErrorCode.OK, operation.answer(operation.decode(JuteReader.of(request.toByteArray())), context, reply));
+                ErrorCode.OK,
+                operation.respond(operation.decode(JuteReader.of(request.toByteArray())), context, reply));
         JuteReader answer = JuteReader.of(reply.toByteArray());
         long knownAfter = answer.readLong();
         long upTo = answer.readLong();

@@ -263,11 +263,11 @@ class ReadPermissionTest {
             Outcome outcome = tree.apply(header, txn, TreeListener.NONE);
             result = outcome.error();
             if (result == ErrorCode.OK) {
-                write.writeReply(txn, outcome, reply);
+                write.writeResponse(txn, outcome, reply);
             }
         } else {
             result = ((ReadRequest<?>) request)
-                    .answer(
+                    .respond(
                             new ReadContext(
                                     tree, new ChildListCache(0, 0), new WatchTable<>(0), access, caller, limits),
                             reply);

@@ -53,7 +53,7 @@ class SetWatchesOperationTest {
             request.writeStrings(list);
         }
         SetWatchesOperation operation = new SetWatchesOperation(OpCode.SET_WATCHES2);
-        return operation.answer(
+        return operation.respond(
                 operation.decode(JuteReader.of(request.toByteArray())),
                 new ReadContext(
                         tree, new ChildListCache(0, 0), watches, new AccessControl(Map.of(), false), caller, limits),

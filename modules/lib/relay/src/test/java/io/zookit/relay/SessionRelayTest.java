@@ -24,12 +24,26 @@ class SessionRelayTest extends RelayFixture {
         client(3, OpCode.SYNC);
         client(4, OpCode.CREATE);
         assertXids(toMember, 1, Xid.PING, 2, 3);
-        assertEquals(new RelayConnect.Move(10, 1, RelayNotice.MOVABLE, false, true), crash().move());
+        assertEquals(
+                new RelayConnect.Move(
+                        /* cursor= */ 10,
+                        /* attempt= */ 1,
+                        RelayNotice.MOVABLE,
+                        /* hasWatches= */ false,
+                        /* hasWrites= */ true),
+                crash().move());
         assertXids(toMember, 1, 2, Xid.RELAY_RESUME, 3, Xid.PING);
         assertXids(toClient);
         member(1, 11L, 0);
 
-        assertEquals(new RelayConnect.Move(11, 2, RelayNotice.MOVABLE, false, true), crash().move());
+        assertEquals(
+                new RelayConnect.Move(
+                        /* cursor= */ 11,
+                        /* attempt= */ 2,
+                        RelayNotice.MOVABLE,
+                        /* hasWatches= */ false,
+                        /* hasWrites= */ true),
+                crash().move());
         assertXids(toMember, 2, Xid.RELAY_RESUME, 3, Xid.PING);
         Stream.of(2, Xid.RELAY_RESUME, 3, Xid.PING, 4).forEach(xid -> member(xid, 12L, 0));
         assertXids(toMember, 4);
@@ -131,7 +145,14 @@ class SessionRelayTest extends RelayFixture {
         assertXids(toMember, 1);
         assertEquals(List.of(1), attempts);
         member(1, 11L, 0);
-        assertEquals(new RelayConnect.Move(11, 1, RelayNotice.MOVABLE, false, false), accept().move());
+        assertEquals(
+                new RelayConnect.Move(
+                        /* cursor= */ 11,
+                        /* attempt= */ 1,
+                        RelayNotice.MOVABLE,
+                        /* hasWatches= */ false,
+                        /* hasWrites= */ false),
+                accept().move());
         assertEquals(List.of(MoveCause.MEMBER_LEAVING), disconnects);
         assertXids(toMember, Xid.RELAY_RESUME, 2);
     }
@@ -304,7 +325,14 @@ class SessionRelayTest extends RelayFixture {
 
         notice(Kind.LEAVE, 0);
         relay.memberClosed(now);
-        assertEquals(new RelayConnect.Move(12, 2, RelayNotice.MOVABLE, false, false), accept().move());
+        assertEquals(
+                new RelayConnect.Move(
+                        /* cursor= */ 12,
+                        /* attempt= */ 2,
+                        RelayNotice.MOVABLE,
+                        /* hasWatches= */ false,
+                        /* hasWrites= */ false),
+                accept().move());
     }
 
     @Test
@@ -359,7 +387,12 @@ class SessionRelayTest extends RelayFixture {
         assertXids(toMember, 1, 2, 3, 4, 5);
 
         assertEquals(
-                new RelayConnect.Move(10, 1, flags | RelayConnect.Move.READS_BEFORE_WRITES, true, true),
+                new RelayConnect.Move(
+                        /* cursor= */ 10,
+                        /* attempt= */ 1,
+                        flags | RelayConnect.Move.READS_BEFORE_WRITES,
+                        /* hasWatches= */ true,
+                        /* hasWrites= */ true),
                 crash().move());
         assertXids(toMember, 1, 2, 3, 4, Xid.RELAY_RESUME, 5);
     }

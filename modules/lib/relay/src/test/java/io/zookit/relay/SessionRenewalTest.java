@@ -29,7 +29,10 @@ class SessionRenewalTest extends RelayFixture {
 
         assertTrue(relay.clientClosed(now));
 
-        assertEquals(new RelayConnect.Move(10, 1, 0, false, false), accept().move());
+        assertEquals(
+                new RelayConnect.Move(
+                        /* cursor= */ 10, /* attempt= */ 1, 0, /* hasWatches= */ false, /* hasWrites= */ false),
+                accept().move());
         assertEquals(List.of(1, 2), attempts);
         assertXids(toMember);
         assertEquals(List.of(CloseCause.SESSION_ENDED), closes);

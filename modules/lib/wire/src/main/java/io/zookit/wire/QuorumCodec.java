@@ -86,7 +86,12 @@ public final class QuorumCodec {
         return message(type, zxid, data);
     }
 
-    /** Like {@link #decode}, for released builds of the consensus plugin, which expect typed lease messages. */
+    /**
+     * Like {@link #decode}, but with typed lease messages.
+     *
+     * @deprecated use {@link #decode}; released builds of the consensus plugin call this method by its name
+     */
+    @Deprecated
     public static @Nullable QuorumMessage read(ByteBuffer bytes, int dataBytesMax) {
         QuorumMessage message = decode(bytes, dataBytesMax);
         if (message instanceof ChannelRequest request && request.type() == ChannelRequest.LEASES) {

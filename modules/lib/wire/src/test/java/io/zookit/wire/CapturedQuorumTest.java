@@ -159,6 +159,7 @@ class CapturedQuorumTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void releasedPluginsStillReceiveTypedLeaseMessages() {
         for (QuorumMessage message : List.of(
                 new QuorumMessage.SessionFencing(7),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 abstract class ServersExtension<T extends Servers>
         implements BeforeAllCallback, AfterAllCallback, BeforeEachCallback, AfterEachCallback {
     /** The ids of the test classes and tests, possibly nested, that have started and not finished. */
-    private final Set<String> goingOn = new HashSet<>();
+    private final Set<String> running = new HashSet<>();
 
     private Optional<T> servers = Optional.empty();
 
@@ -45,8 +45,8 @@ abstract class ServersExtension<T extends Servers>
      * @param loader the class loader in which plugins are discovered as services
      */
     final synchronized void begin(String what, ClassLoader loader) {
-        boolean first = goingOn.isEmpty();
-        goingOn.add(what);
+        boolean first = running.isEmpty();
+        running.add(what);
         if (first) {
             T made = make(loader);
             servers = Optional.of(made);
@@ -59,7 +59,7 @@ abstract class ServersExtension<T extends Servers>
      * of a test class or test whose start was never recorded.
      */
     final synchronized void end(String what) {
-        if (goingOn.remove(what) && goingOn.isEmpty()) {
+        if (running.remove(what) && running.isEmpty()) {
             Optional<T> last = servers;
             servers = Optional.empty();
             last.ifPresent(Servers::close);

@@ -30,7 +30,7 @@ final class PeerInputBuffer {
     /**
      * Returns a buffer that takes over the unread bytes and reads from another stream. Do not use this one afterwards.
      */
-    PeerInputBuffer goingOn(InputStream from) {
+    PeerInputBuffer withSource(InputStream from) {
         PeerInputBuffer next = new PeerInputBuffer(from);
         next.bytes = bytes;
         return next;

@@ -63,7 +63,7 @@ final class PeerStream implements Closeable {
             return this;
         }
         NonBlockingChannel opened = new NonBlockingChannel(system);
-        return new PeerStream(socket, opened, intake.goingOn(opened.input()));
+        return new PeerStream(socket, opened, intake.withSource(opened.input()));
     }
 
     /** Returns whether {@link #writeNow} is supported. */

@@ -178,8 +178,8 @@ public final class InFlight {
         return reservedBytes;
     }
 
-    public void reservedBytes(long answerBytes) {
-        reservedBytes = answerBytes;
+    public void reservedBytes(long responseBytes) {
+        reservedBytes = responseBytes;
     }
 
     /** Returns the memory that is charged for the transaction. */

@@ -55,19 +55,15 @@ final class ServerMistakes {
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
-                            new Edit(
-                                    MEMBER,
-                                    "EnsembleReplicaAdapter",
-                                    "this.loggedZxid = core.proposals.lastZxid();\n        core.snapshots.suspend();",
-                                    ""),
+                            new Edit(MEMBER, "EnsembleReplicaAdapter", "/ 4;\n        snapshots.suspend();", "/ 4;"),
                             new Edit(
                                     PIPELINE,
-                                    "Snapshots",
+                                    "SnapshotSchedule",
                                     "this.transactionsWanted = drawNext();",
-                                    "this.wantedZxid = 1;"))),
+                                    "this.requestedZxid = 1;"))),
             entry(
                     Mutant.SNAPSHOT_AHEAD_OF_THE_LOG,
-                    List.of(new Edit(PIPELINE, "Snapshots", "syncedZxid.getAsLong() >= zxid", "true"))),
+                    List.of(new Edit(PIPELINE, "Snapshots", "hooks.syncedZxid().getAsLong() >= zxid", "true"))),
             entry(
                     Mutant.SNAPSHOT_TOO_OLD_FOR_ITS_NAME,
                     List.of(new Edit(

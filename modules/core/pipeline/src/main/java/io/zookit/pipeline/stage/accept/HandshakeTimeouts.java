@@ -24,23 +24,23 @@ public final class HandshakeTimeouts implements TimedTask {
     private final Queue<ClientConnection> accepted;
     private final Set<ClientConnection> pending = new LinkedHashSet<>();
     private final int timeoutMillis;
-    private final Predicate<ClientConnection> isAnswered;
+    private final Predicate<ClientConnection> isResponding;
     private final Counter expired;
 
     /**
      * Creates the timeout check.
      *
      * @param accepted the connections in the order in which they were accepted
-     * @param isAnswered tests whether a connection has a four-letter command in progress, which exempts it
+     * @param isResponding tests whether a connection has a four-letter command in progress, which exempts it
      */
     public HandshakeTimeouts(
             Queue<ClientConnection> accepted,
             int timeoutMillis,
-            Predicate<ClientConnection> isAnswered,
+            Predicate<ClientConnection> isResponding,
             MetricRegistry metrics) {
         this.accepted = accepted;
         this.timeoutMillis = timeoutMillis;
-        this.isAnswered = isAnswered;
+        this.isResponding = isResponding;
         this.expired = metrics.counter("sessionless_connections_expired");
     }
 
@@ -52,7 +52,7 @@ public final class HandshakeTimeouts implements TimedTask {
             if (!settled && nowMillis < oldest.acceptedMillis() + timeoutMillis) {
                 return;
             }
-            settled |= isAnswered.test(oldest);
+            settled |= isResponding.test(oldest);
             pending.remove(oldest);
             if (!settled) {
                 LOG.debug("{} closed: no session after {} ms", oldest.peer().remoteAddress(), timeoutMillis);

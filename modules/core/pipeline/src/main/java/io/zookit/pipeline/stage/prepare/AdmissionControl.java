@@ -137,7 +137,7 @@ public final class AdmissionControl {
     /** Rejects an unauthenticated client as ZooKeeper does: responds with zxid 0 and closes the connection. */
     private void rejectUnauthenticated(ClientConnection connection, Request request) {
         listener.exceeded(
-                Limit.PROOF,
+                Limit.UNAUTHENTICATED,
                 () -> connection.peer().remoteAddress() + " closed: the client must authenticate with one of "
                         + requiredSchemes);
         replies.reply(connection, request.xid(), 0, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);

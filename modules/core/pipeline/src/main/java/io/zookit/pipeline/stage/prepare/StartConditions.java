@@ -115,7 +115,7 @@ public final class StartConditions {
         }
         if (unread.mustReadFirst(connection) && !mayExceedWindow(connection)) {
             limits.exceeded(
-                    Limit.UNREAD_ANSWERS,
+                    Limit.UNREAD_RESPONSES,
                     () -> connection.peer().remoteAddress()
                             + ": requests are delayed until the client reads earlier responses");
             return false;
@@ -168,7 +168,7 @@ public final class StartConditions {
         if (responseFits(connection)) {
             return true;
         }
-        limits.exceeded(Limit.UNREAD_ANSWERS, () -> "large responses are delayed until clients read earlier ones");
+        limits.exceeded(Limit.UNREAD_RESPONSES, () -> "large responses are delayed until clients read earlier ones");
         awaitingMemory.add(connection);
         return false;
     }

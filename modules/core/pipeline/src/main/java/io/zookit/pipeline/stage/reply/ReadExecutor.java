@@ -70,7 +70,7 @@ public final class ReadExecutor {
         ReadContext context = context(connection);
         ErrorCode result = checkSize(connection, request, context);
         JuteWriter body = replies.begin(
-                connection, request.xid(), request.replyZxid(state.tree().lastZxid()));
+                connection, request.xid(), request.responseZxid(state.tree().lastZxid()));
         if (result == ErrorCode.OK) {
             result = read(request, context, body);
         }
@@ -82,7 +82,7 @@ public final class ReadExecutor {
 
     private ErrorCode read(ReadRequest<?> request, ReadContext context, JuteWriter response) {
         int start = response.size();
-        ErrorCode result = request.answer(context, response);
+        ErrorCode result = request.respond(context, response);
         RequestBody body = request.body();
         String path = body == null ? null : body.znode();
         if (result == ErrorCode.OK && path != null) {
@@ -112,7 +112,7 @@ public final class ReadExecutor {
         }
         limits.listener()
                 .exceeded(
-                        Limit.ANSWER_BYTES,
+                        Limit.RESPONSE_BYTES,
                         () -> connection.peer().remoteAddress() + ": a read was refused, because its response of "
                                 + bytes + " bytes does not fit into memory");
         return ErrorCode.MARSHALLING_ERROR;
@@ -124,7 +124,7 @@ public final class ReadExecutor {
         AccessCheck check = new AccessCheck(access, (limit, message) -> {});
         return Math.max(
                 0,
-                request.answerBytes(new ReadContext(
+                request.responseBytes(new ReadContext(
                         state.tree(),
                         state.tree(),
                         state.childLists(),

@@ -55,13 +55,13 @@ public final class ReplyStage implements ConnectionOutput {
      * Watch events triggered while a response is being written. They are inserted into the output ahead of that
      * response.
      */
-    private JuteWriter eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
+    private JuteWriter eventsBeforeResponse = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
 
     // The response that has begun.
     private @Nullable ClientConnection replying;
     private int replyFrame;
     private int replyXid;
-    private long replyZxid;
+    private long responseZxid;
 
     /**
      * Creates the stage.
@@ -92,7 +92,7 @@ public final class ReplyStage implements ConnectionOutput {
         replying = connection;
         replyFrame = writer.beginFrame();
         replyXid = xid;
-        replyZxid = zxid;
+        responseZxid = zxid;
         ReplyHeader.write(writer, xid, zxid, ErrorCode.OK);
         return writer;
     }
@@ -104,14 +104,14 @@ public final class ReplyStage implements ConnectionOutput {
         if (result != ErrorCode.OK) {
             writer.truncate(replyFrame);
             writer.beginFrame();
-            ReplyHeader.write(writer, replyXid, replyZxid, result);
+            ReplyHeader.write(writer, replyXid, responseZxid, result);
         }
         statistics.countReply(writer.endFrame(replyFrame));
-        if (eventsBeforeReply.size() > 0) {
-            writer.insert(replyFrame, eventsBeforeReply);
-            eventsBeforeReply.clear();
-            if (eventsBeforeReply.capacity() > WRITER_BYTES_KEPT) {
-                eventsBeforeReply = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
+        if (eventsBeforeResponse.size() > 0) {
+            writer.insert(replyFrame, eventsBeforeResponse);
+            eventsBeforeResponse.clear();
+            if (eventsBeforeResponse.capacity() > WRITER_BYTES_KEPT) {
+                eventsBeforeResponse = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
             }
         }
         written(connection, writer);
@@ -159,7 +159,7 @@ public final class ReplyStage implements ConnectionOutput {
 
     /** Returns the buffer for a frame of the {@link ConnectionProtocol}. The frame precedes a response that has begun. */
     public JuteWriter protocolOutput(ClientConnection connection) {
-        return connection == replying ? eventsBeforeReply : output(connection);
+        return connection == replying ? eventsBeforeResponse : output(connection);
     }
 
     /** Disconnects a connection whose session has moved to another one, or has been revoked. */
@@ -180,7 +180,7 @@ public final class ReplyStage implements ConnectionOutput {
         int length = eventFrame.select(type, path, zxid);
         statistics.countEvent(length);
         if (connection == replying) {
-            eventFrame.copyTo(eventsBeforeReply);
+            eventFrame.copyTo(eventsBeforeResponse);
             connection.statistics().countSent();
         } else if (!connection.hasUnreadOutput() && copiedEventBytes + length <= COPIED_EVENT_BYTES_MAX) {
             copiedEventBytes += length;

@@ -252,7 +252,7 @@ public final class ResponseSequencer {
             ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome, JuteWriter writer) {
         Outcome reported = connection.isZookitClient() ? CapacityError.asRetried(outcome) : outcome;
         if (reported.error() == ErrorCode.OK) {
-            request.writeReply(txn, reported, writer);
+            request.writeResponse(txn, reported, writer);
         }
         return reported.error();
     }

@@ -188,7 +188,7 @@ class AdmissionControlTest {
         assertFalse(transport.isClosed());
         assertFalse(isAdmitted(admission, OpCode.CREATE, 0));
         assertTrue(transport.isClosed());
-        assertEquals(1, violations.count(Limit.PROOF));
+        assertEquals(1, violations.count(Limit.UNAUTHENTICATED));
         authenticate(new Id("x509", "CN=a"));
         assertTrue(isAdmitted(admission, OpCode.CREATE, 0));
         assertTrue(isAdmitted(admission(0), OpCode.CREATE, 0));
