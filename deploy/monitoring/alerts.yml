@@ -32,12 +32,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} had more than three leader elections in the last hour."
           runbook: "docs/runbook.md#leader-lost"
+      # Apache ZooKeeper and Zookit 1.1.0 have only the counter.
       - alert: ZooKeeperTreesDiffer
-        expr: 'digest_mismatches_count > 0'
+        expr: 'digest_differs > 0 or (digest_mismatches_count > 0 unless digest_differs)'
         for: 0m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has differed from a leader since it started. Run zkTool.sh status to see whether it still does."
+          summary: "{{ $labels.instance }} has a digest mismatch. Run zkTool.sh status to see which member is wrong."
           runbook: "docs/runbook.md#digest-mismatch"
       - alert: ZooKeeperDataUntrusted
         expr: 'data_untrusted > 0'
@@ -54,11 +55,11 @@ groups:
           summary: "{{ $labels.instance }} has a damaged file that a restart needs."
           runbook: "docs/runbook.md#corruption"
       - alert: ZooKeeperDataWasDamaged
-        expr: 'data_damage_count + data_repair_count > 0'
+        expr: 'data_damage_count + data_repair_count > 0 and (uptime < 86400000 or increase(data_damage_count[1d]) + increase(data_repair_count[1d]) > 0)'
         for: 0m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has found damaged data since it started. Check its disk."
+          summary: "{{ $labels.instance }} has found damaged data in the last day. Check its disk."
           runbook: "docs/runbook.md#corruption"
       - alert: ZooKeeperLogHangs
         expr: 'log_hangs_millis > 5000'

@@ -36,7 +36,7 @@ class MonitoringRulesTest {
     private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
     /** Words of the language of Prometheus, and the one metric that it makes itself. */
     private static final Set<String> WORDS =
-            Set.of("sum", "max", "rate", "increase", "unless", "or", "by", "up", "time");
+            Set.of("sum", "max", "rate", "increase", "unless", "and", "or", "by", "up", "time");
 
     /** The metrics of kube-state-metrics for the backup job. */
     private static final Set<String> KUBERNETES =
