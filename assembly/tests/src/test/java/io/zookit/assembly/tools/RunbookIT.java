@@ -80,7 +80,7 @@ class RunbookIT {
 
     private void credentials() throws Exception {
         ensemble.shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
-        ensemble.await("env -u ZK_AUTH zkTool.sh status $SERVERS", 3, "The membership could not be read");
+        ensemble.await("env -u ZK_AUTH zkTool.sh status $SERVERS", 0, "HEALTHY");
         String define = manual.next("Credentials");
         String restart = manual.next("Credentials");
         for (int id : ProductionEnsemble.IDS) {
