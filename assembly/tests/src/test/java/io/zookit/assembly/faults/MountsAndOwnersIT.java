@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -234,19 +233,15 @@ class MountsAndOwnersIT {
             assertEquals(List.of(), member.setAside());
             assertFalse(Files.exists(member.data().resolve("repair-journal")));
             assertTrue(logs.equals(List.copyOf(contents(logs(folder)).values())), "the log is unchanged");
-            if (procedure.others() == Others.EMPTY) {
-                acceptCopy(member, folder, procedure);
-            } else {
-                assertEquals(Condition.MOUNTED_STORAGE, procedure.condition(), member::text);
-                removeCondition(folder);
-            }
+            assertEquals(Others.EMPTY, procedure.others(), member::text);
+            acceptCopy(member, folder, procedure);
             start(member, folder, procedure.condition());
         }
 
         assertServed(ensemble, procedure.others() == Others.INTACT ? ALL_ZNODES : COPIED_ZNODES);
         assertTrue(backups.equals(contents(List.copyOf(backups.keySet()))), "the backups are unchanged");
         if (procedure.others() == Others.INTACT || procedure.copy() == Copy.DAMAGED) {
-            boolean isInside = procedure.condition() == Condition.MOUNTED_STORAGE && storage != Storage.BYTES;
+            boolean isInside = procedure.condition() == Condition.MOUNTED_STORAGE;
             List<Path> kept = isInside
                     ? Distribution.list(folder).stream()
                             .filter(Files::isDirectory)
@@ -328,7 +323,7 @@ class MountsAndOwnersIT {
         Map<Path, String> before = contents(tree(folder));
         ToolRun salvage = salvage(member);
         if (salvage.exitCode() != 0) {
-            assertNotEquals(Condition.MOUNTED_DATA_DIRECTORY, procedure.condition(), salvage::text);
+            assertFalse(procedure.condition().isMount(), salvage::text);
             assertTrue(salvage.text().contains(folder.toString()), salvage::text);
             assertTrue(before.equals(contents(tree(folder))), salvage::text);
             assertEquals(List.of(), member.setAside());

@@ -122,7 +122,8 @@ final class LockedStorage implements ForwardingStorage {
     private void recordLoss(String found) {
         loss = found;
         if (isOnSameVolumes()) {
-            recordDamage(new CorruptStorageException(found));
+            recordDamage(new CorruptStorageException(
+                    found + ". A directory rescued-NUMBER in dataDir may have a current copy"));
         }
     }
 
@@ -176,8 +177,10 @@ final class LockedStorage implements ForwardingStorage {
 
     private void recordDamage(CorruptStorageException damage) {
         try {
-            if (Files.notExists(data)) {
-                Files.createDirectory(data);
+            for (Path directory : List.of(log, data)) {
+                if (loss != null && Files.notExists(directory)) {
+                    Files.createDirectory(directory);
+                }
             }
             Directories.replaceFile(data, DAMAGE, damage.getMessage() + "\n");
         } catch (IOException failure) {

@@ -2,7 +2,9 @@ package io.zookit.cli.assembly;
 
 import io.zookit.cli.common.PluginFiles;
 import io.zookit.storage.Directories;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,7 +67,7 @@ record Distribution(Path directory) {
     }
 
     /** Runs {@code check-config} with this distribution's own modules, runtime and environment files. */
-    boolean wouldStart() throws IOException, InterruptedException {
+    boolean wouldStart(PrintWriter out) throws IOException, InterruptedException {
         ProcessBuilder check = new ProcessBuilder(
                 "bash",
                 directory.resolve("bin/zkTool.sh").toString(),
@@ -75,7 +77,12 @@ record Distribution(Path directory) {
         Map.of("ZOOCFGDIR", "conf", "ZOOLIBDIR", "lib", "ZOOPLUGINDIR", "plugins")
                 .forEach((variable, name) -> check.environment()
                         .put(variable, directory.resolve(name).toString()));
-        return check.inheritIO().start().waitFor() == 0;
+        Process process = check.redirectErrorStream(true).start();
+        try (BufferedReader output = process.inputReader()) {
+            // These notes concern a migration.
+            output.lines().filter(line -> !line.startsWith("NOTE unlike")).forEach(out::println);
+        }
+        return process.waitFor() == 0;
     }
 
     /** Writes the archives beside the directory. */

@@ -119,7 +119,7 @@ public final class Main extends ToolCommand {
         if (withRuntime) {
             JavaRuntime.find(programs).build(result.jars(), result.directory().resolve("runtime"), staging.temporary());
         }
-        if (projects == null && !result.wouldStart()) {
+        if (projects == null && !result.wouldStart(out())) {
             throw new InvalidAssemblyException(listFile + " and "
                     + configDirectory().resolve(result.configuration().getFileName())
                     + " do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR");
