@@ -532,6 +532,13 @@
                                 </compilerArgs>
                             </configuration>
                         </execution>
+                        <!-- Tests run on the class path, and use packages that their module cannot read. -->
+                        <execution>
+                            <id>default-testCompile</id>
+                            <configuration>
+                                <useModulePath>false</useModulePath>
+                            </configuration>
+                        </execution>
                     </executions>
                 </plugin>
                 <plugin>

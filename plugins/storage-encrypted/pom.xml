@@ -42,19 +42,6 @@
                     <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC ${zookit.jit}</argLine>
                 </configuration>
             </plugin>
-            <!-- The tests use modules that the plugin does not read. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-compiler-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>default-testCompile</id>
-                        <configuration>
-                            <useModulePath>false</useModulePath>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
     </build>
 </project>
