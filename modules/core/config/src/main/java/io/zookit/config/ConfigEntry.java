@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 public record ConfigEntry(String key, String value, Origin origin) {
     private static final String HIDDEN = "***";
 
+    /** The prefix of a key in a system property, or in the file of a client. */
+    private static final String PREFIX = "zookeeper.";
+
     /** A password inside another value, such as a database URL. */
     private static final Pattern EMBEDDED_CREDENTIALS =
             Pattern.compile("(?i)(password|pwd|secret|token)=|://[^/@:]*:[^/@]*@");
@@ -76,7 +79,7 @@ public record ConfigEntry(String key, String value, Origin origin) {
     public static boolean isPublicKey(String key) {
         // The catalog accepts any key of a metrics provider, without knowing what it holds.
         return !isNameOfSecret(key)
-                && KeyCatalogue.find(key)
+                && KeyCatalogue.find(key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : key)
                         .filter(known -> !known.name().equals("metricsProvider.*"))
                         .isPresent();
     }

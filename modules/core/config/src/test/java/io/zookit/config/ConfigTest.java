@@ -226,7 +226,7 @@ class ConfigTest {
                         Problem.warning("zoo.cfg:4 datadir=***: unknown key, ignored. Did you mean dataDir?"),
                         Problem.warning("zoo.cfg:5 colour=***: unknown key, ignored."),
                         Problem.warning(
-                                "zoo.cfg:6 zookeeper.snapCount=***: unknown key, ignored. Here it is written snapCount.")),
+                                "zoo.cfg:6 zookeeper.snapCount=5: unknown key, ignored. Here it is written snapCount.")),
                 unused("tickTme=2000\ndatadir=/x\ncolour=red\nzookeeper.snapCount=5\n"));
     }
 

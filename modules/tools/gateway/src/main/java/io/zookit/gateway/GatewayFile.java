@@ -96,9 +96,7 @@ final class GatewayFile {
             if (ignored.contains(key)) {
                 problems.add(Problem.note(entry, "has no effect in a gateway."));
             } else if (!known.contains(key)) {
-                problems.add(Problem.error(
-                        NearestName.of(key, known).map(entry::misspelt).orElse(entry),
-                        "this is not a gateway key." + NearestName.question(key, known)));
+                problems.add(Problem.error(entry, "this is not a gateway key." + NearestName.question(key, known)));
             }
         }
     }

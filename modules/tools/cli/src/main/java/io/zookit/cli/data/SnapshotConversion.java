@@ -51,7 +51,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
                 .filter(entry -> !entry.value().isEmpty() && !entry.value().equalsIgnoreCase(format))
                 .ifPresent(entry -> {
                     throw new ToolException(
-                            entry.shown() + " would undo the conversion. Change or remove the key first",
+                            entry.shown(true) + " would undo the conversion. Change or remove the key first",
                             ExitCodes.INVALID);
                 });
         return new DataLocation(place.text(), place.config().withKeysOf(Config.of(Map.of(KEY, format)), KEY::equals));
