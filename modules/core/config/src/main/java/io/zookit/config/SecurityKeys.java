@@ -220,9 +220,11 @@ final class SecurityKeys {
                     TEXT,
                     "x509",
                     "The scheme that authenticates client certificates. Any value other than x509 fails startup."),
-            tls("sslProvider", TEXT, "JDK", "The TLS implementation.")
-                    .without(
-                            "the JDK's TLS implementation is always used, so ssl.ciphersuites must use the JDK's names"),
+            tls(
+                    "sslProvider",
+                    TEXT,
+                    "JDK",
+                    "The TLS implementation of the client port: JDK, or OPENSSL for the bundled BoringSSL, whose handshakes need less CPU time."),
             certificate(
                     "clientCertIdType",
                     TEXT,

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -39,7 +40,7 @@ public final class ClientTls {
 
     // This field and the next are guarded by this.
     private byte[] seen;
-    private SSLContext context;
+    private Supplier<SSLContext> contexts;
 
     private ClientTls(
             Optional<StoreSettings> keys, Optional<StoreSettings> authorities, TlsRules rules, Revocation revocation)
@@ -50,7 +51,7 @@ public final class ClientTls {
         this.revocation = revocation;
         Files now = read();
         this.seen = now.digest();
-        this.context = now.context(revocation);
+        this.contexts = now.contexts(revocation);
     }
 
     /**
@@ -149,14 +150,14 @@ public final class ClientTls {
             Files now = read();
             byte[] digest = now.digest();
             if (!Arrays.equals(digest, seen)) {
-                context = now.context(revocation);
+                contexts = now.contexts(revocation);
                 seen = digest;
             }
         } catch (StoreException unusable) {
             // Related files are often updated one after another, so the next connection checks again.
             LOG.warn("Cannot load the changed TLS files; retrying at the next connection: {}", unusable.text());
         }
-        return context;
+        return contexts.get();
     }
 
     private Files read() throws StoreException {
@@ -176,15 +177,16 @@ public final class ClientTls {
             return digest.digest();
         }
 
-        SSLContext context(Revocation revocation) throws StoreException {
+        /** With revocation checks, each connection gets its own context, because a resumed session would skip them. */
+        Supplier<SSLContext> contexts(Revocation revocation) throws StoreException {
             KeyManager[] own = keys.isPresent()
                     ? ServerContext.keyManagers(keys.get(), Stores.keys(keys.get()))
                     : new KeyManager[0];
             KeyStore trusted = authorities.isPresent() ? Stores.authorities(authorities.get()) : null;
             try {
-                SSLContext made = SSLContext.getInstance("TLS");
-                made.init(own, new TrustManager[] {ServerContext.trustManager(trusted, revocation)}, null);
-                return made;
+                TrustManager trust = ServerContext.trustManager(trusted, revocation);
+                SSLContext shared = ServerContext.newContext(own, trust);
+                return revocation.isEnabled() ? () -> ServerContext.newContext(own, trust) : () -> shared;
             } catch (GeneralSecurityException unusable) {
                 throw new StoreException(
                         Direction.AUTHORITIES + ".location",

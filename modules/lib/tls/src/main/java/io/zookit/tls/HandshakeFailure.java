@@ -79,9 +79,9 @@ public final class HandshakeFailure {
         return byWords(all, other, own, prefix) + " (" + text + ")";
     }
 
-    /** Recognizes known causes by the JDK's message text, the only indication available. */
+    /** Recognizes known causes by the message text of the JDK or BoringSSL, the only indication available. */
     private static String byWords(String all, String other, String own, String prefix) {
-        if (all.contains("empty client certificate chain")) {
+        if (all.contains("empty client certificate chain") || all.contains("peer_did_not_return_a_certificate")) {
             return other + " presented no certificate from a CA in " + prefix
                     + "trustStore.location; configure one, or set " + prefix + "clientAuth=want";
         }
@@ -110,15 +110,19 @@ public final class HandshakeFailure {
             return other + " accepts none of the TLS versions that " + own + " offers; enable a common version with "
                     + prefix + "enabledProtocols on either side";
         }
-        if (Stream.of("protocol version", "client requested protocol", "no appropriate protocol")
+        if (Stream.of(
+                        "protocol version",
+                        "client requested protocol",
+                        "no appropriate protocol",
+                        "unsupported_protocol")
                 .anyMatch(all::contains)) {
             return other + " offers no TLS version that is enabled here; to accept TLS 1.2, set " + prefix
                     + "enabledProtocols=TLSv1.3,TLSv1.2";
         }
-        if (all.contains("received fatal alert")) {
+        if (all.contains("received fatal alert") || all.contains("_alert_")) {
             return other + " rejected " + own + "'s certificate or TLS parameters; see the peer's log";
         }
-        if (all.contains("no cipher suites in common")) {
+        if (all.contains("no cipher suites in common") || all.contains("no_shared_cipher")) {
             return other + " offers no enabled cipher suite; see " + prefix + "ciphersuites";
         }
         if (Stream.of(

@@ -11,10 +11,12 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509KeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +43,6 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
 
     /** Size of the session resumption cache. The JDK's default is about 20,000, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;
-    /**
-     * The lifetime of a cached TLS session. A resumed session is not validated again, so a client can still connect for
-     * this long after its certificate has become invalid.
-     */
-    private static final int SESSION_SECONDS = 3600;
 
     /**
      * Builds a context from file contents.
@@ -59,11 +56,10 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
         KeyManager[] keyManagers = keyManagers(keys, own);
         try {
             X509ExtendedTrustManager trust = trustManager(trusted, revocation);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keyManagers, new TrustManager[] {trust}, null);
+            SSLContext context = newContext(keyManagers, trust);
             SSLSessionContext sessions = context.getServerSessionContext();
             sessions.setSessionCacheSize(SESSIONS_MAX);
-            sessions.setSessionTimeout(SESSION_SECONDS);
+            sessions.setSessionTimeout(ServerMaterial.SESSION_SECONDS);
             X509Certificate first = firstToEnd(own.certificates());
             return new ServerContext(
                     context,
@@ -124,16 +120,36 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
         if (files.isEmpty()) {
             return context;
         }
+        return newContext(
+                files.get().keys().toArray(new KeyManager[0]),
+                check.apply(files.get().trust()));
+    }
+
+    /** Creates a context, which resumes no session of any other one. */
+    static SSLContext newContext(KeyManager[] keys, TrustManager trust) {
         try {
-            SSLContext one = SSLContext.getInstance("TLS");
-            one.init(
-                    files.get().keys().toArray(new KeyManager[0]),
-                    new TrustManager[] {check.apply(files.get().trust())},
-                    null);
-            return one;
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys, new TrustManager[] {trust}, null);
+            return context;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("cannot create a second SSLContext from the same stores", impossible);
+            throw new IllegalStateException("cannot create an SSLContext", impossible);
         }
+    }
+
+    /** Returns the material for another implementation, or empty unless the key store has exactly one key, of type RSA or EC. */
+    Optional<ServerMaterial> material(SSLParameters parameters) {
+        if (files.isEmpty() || leaves().size() != 1) {
+            return Optional.empty();
+        }
+        String type = leaves().get(0).getPublicKey().getAlgorithm();
+        X509KeyManager keys = (X509KeyManager) files.get().keys().get(0);
+        String alias = List.of("RSA", "EC").contains(type) ? keys.chooseServerAlias(type, null, null) : null;
+        return Optional.ofNullable(alias)
+                .map(name -> new ServerMaterial(
+                        keys.getPrivateKey(name),
+                        List.of(keys.getCertificateChain(name)),
+                        files.get().trust(),
+                        parameters));
     }
 
     private static X509Certificate firstToEnd(List<X509Certificate> certificates) {

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -44,6 +45,7 @@ public final class ServerTls {
     private final Optional<Function<InetAddress, String>> reverseDns;
 
     private final ServerClock clock;
+    private final AtomicLong version = new AtomicLong();
     private volatile ServerContext current;
 
     // This field and all following ones are guarded by this.
@@ -228,12 +230,27 @@ public final class ServerTls {
 
     /** Returns whether a handshake may block on remote servers, for a revocation check or a reverse DNS lookup. */
     public boolean mayBlockOnRemoteServers() {
-        return reverseDns.isPresent()
-                || (files.isPresent() && files.get().revocation().isEnabled());
+        return reverseDns.isPresent() || checksRevocation();
+    }
+
+    private boolean checksRevocation() {
+        return files.isPresent() && files.get().revocation().isEnabled();
+    }
+
+    /** Returns a number that increases whenever the files are reloaded. */
+    public long version() {
+        return version.get();
+    }
+
+    /** Returns the current material for another TLS implementation, or empty if the key or the settings need the JDK's. */
+    public Optional<ServerMaterial> material() {
+        SSLParameters parameters = new SSLParameters();
+        rules.applyTo(parameters);
+        return (rules.isPortable() && !checksRevocation()) ? current.material(parameters) : Optional.empty();
     }
 
     /**
-     * Creates a server-mode engine for one connection. With reverse DNS lookups, TLS sessions are not resumed.
+     * Creates a server-mode engine for one connection. With revocation checks or reverse DNS lookups, TLS sessions are not resumed.
      *
      * @param client the remote address
      */
@@ -242,7 +259,7 @@ public final class ServerTls {
         SSLContext context = reverseDns
                 .map(names -> current.forOneLink(trust -> new PeerTrust(
                         trust, List.of(address.getHostAddress()), () -> List.of(names.apply(address)), true)))
-                .orElseGet(() -> current.context());
+                .orElseGet(() -> checksRevocation() ? current.forOneLink(trust -> trust) : current.context());
         SSLEngine engine = context.createSSLEngine(address.getHostAddress(), client.getPort());
         engine.setUseClientMode(false);
         SSLParameters parameters = engine.getSSLParameters();
@@ -299,6 +316,7 @@ public final class ServerTls {
                     next.text() + ", is not valid now. Put a valid certificate into " + keys.location() + ".");
         }
         current = next;
+        version.incrementAndGet();
         expiry.begin();
         LOG.info("Reloaded the TLS files; new connections use {}", next.text());
     }

@@ -144,6 +144,13 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                 .toList();
     }
 
+    /** Returns whether these rules need no more than BoringSSL offers. It cannot disable the cipher suites of TLS 1.3. */
+    boolean isPortable() {
+        return !clientNames
+                && cipherSuites.equals(DEFAULT_SUITES)
+                && List.of(NEWEST, "TLSv1.2").containsAll(protocols);
+    }
+
     /** Returns a copy without hostname verification, for callers that verify host names themselves. */
     TlsRules withoutNames() {
         return new TlsRules(protocols, cipherSuites, clientAuth, false);

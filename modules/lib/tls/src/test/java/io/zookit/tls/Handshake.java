@@ -43,7 +43,7 @@ final class Handshake {
         for (int i = 0; i < STEPS_MAX; i++) {
             step(client, toClient, toServer);
             step(server, toServer, toClient);
-            if (done(server) && done(client) && toServer.position() == 0) {
+            if (done(server) && done(client) && toServer.position() == 0 && toClient.position() == 0) {
                 return certificates(server);
             }
         }

@@ -9,12 +9,12 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.PeerFacts;
-import io.zookit.tls.HandshakeFailure;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -27,25 +27,25 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
     private final LoopCycleEnd round;
     private final NettySettings settings;
-    private final @Nullable Encryption encryption;
+    private final boolean acceptsTls;
     private final Function<NettyConnection, ByteReceiver> receivers;
     private @Nullable NettyConnection connection;
 
     /**
      * Creates the handler for one channel.
      *
-     * @param encryption receives handshake failures; {@code null} on a port without TLS
+     * @param acceptsTls whether the peer may start a TLS handshake
      * @param receivers creates the receiver for the connection
      */
     ConnectionChannelHandler(
             LoopCycleEnd round,
             NettySettings settings,
-            @Nullable Encryption encryption,
+            boolean acceptsTls,
             Function<NettyConnection, ByteReceiver> receivers) {
         this.receivers = receivers;
         this.round = round;
         this.settings = settings;
-        this.encryption = encryption;
+        this.acceptsTls = acceptsTls;
     }
 
     /** Returns the connection, or {@code null} until the channel is active. */
@@ -61,7 +61,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         if (remote instanceof InetSocketAddress from && local instanceof InetSocketAddress to) {
             NettyConnection opened = new NettyConnection(context, round, settings, new PeerFacts(from, to, List.of()));
             connection = opened;
-            opened.expectHandshake(encryption != null);
+            opened.expectHandshake(acceptsTls);
             opened.open(receivers);
         } else {
             // The peer has already disconnected.
@@ -89,26 +89,17 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
         if (event instanceof ChannelInputShutdownEvent
                 || (event instanceof SslCloseCompletionEvent end && end.isSuccess())) {
             connection.inputEnded();
-        } else if (event instanceof SslHandshakeCompletionEvent handshake) {
-            handshaken(context, connection, handshake.cause());
-        }
-    }
-
-    private void handshaken(ChannelHandlerContext context, NettyConnection with, @Nullable Throwable failure) {
-        if (failure == null) {
-            SSLSession session =
-                    context.pipeline().get(SslHandler.class).engine().getSession();
-            with.identified(certificates(session));
-        } else if (encryption != null
-                && failure instanceof SSLException
-                && context.channel().isOpen()) {
-            encryption.failures().report(with.peer().remoteAddress(), HandshakeFailure.reason(failure));
+        } else if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            connection.identified(certificates(
+                    context.pipeline().get(SslHandler.class).engine().getSession()));
         }
     }
 
     private static List<X509Certificate> certificates(SSLSession session) {
         try {
-            return List.of((X509Certificate[]) session.getPeerCertificates());
+            return Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (SSLPeerUnverifiedException none) {
             // No client certificate was requested, or it was optional.
             return List.of();

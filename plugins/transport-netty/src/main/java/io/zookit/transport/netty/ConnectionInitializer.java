@@ -41,7 +41,7 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
         }
         channel.config().setRecvByteBufAllocator(round.receiveBuffer());
         ConnectionChannelHandler last =
-                new ConnectionChannelHandler(round, settings, encryption, round.handler()::opened);
+                new ConnectionChannelHandler(round, settings, encryption != null, round.handler()::opened);
         if (encryption != null) {
             channel.pipeline().addLast(new TlsRecordFramer(encryption, takesPlain, last));
         }

@@ -1,14 +1,15 @@
 package io.zookit.transport.netty;
 
-import io.netty.handler.ssl.SslHandler;
-import io.zookit.spi.transport.PeerFacts;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.tls.ServerTls;
-import java.util.concurrent.Executor;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ final class Encryption {
     private static final int WAITING_THREADS = 16;
 
     private final ServerTls tls;
+    private final @Nullable OpenSslEngines openSsl;
     private final int firstByteMillis;
     private final int handshakesMax;
     private final ConnectionFailures failures = new ConnectionFailures(System::nanoTime);
@@ -31,16 +33,21 @@ final class Encryption {
     /**
      * Creates the shared state.
      *
+     * @param prefersOpenSsl whether to use BoringSSL where possible
      * @param firstByteMillis how long a client may take to send its first byte
      * @param handshakesMax the maximum number of concurrent handshakes, or 0 for no limit
      * @param factory creates the handshake threads
      */
-    Encryption(ServerTls tls, int firstByteMillis, int handshakesMax, ThreadFactory factory) {
+    Encryption(ServerTls tls, boolean prefersOpenSsl, int firstByteMillis, int handshakesMax, ThreadFactory factory) {
         this.handshakesMax = handshakesMax == 0 ? Integer.MAX_VALUE : handshakesMax;
         this.tls = tls;
         this.firstByteMillis = firstByteMillis;
         int count = tls.mayBlockOnRemoteServers() ? WAITING_THREADS : HandshakePool.defaultThreads();
         this.pool = new HandshakePool(count, factory, System::nanoTime);
+        this.openSsl = prefersOpenSsl ? new OpenSslEngines(tls, System::nanoTime) : null;
+        if (openSsl != null) {
+            pool.execute(openSsl::refresh);
+        }
     }
 
     int firstByteMillis() {
@@ -60,23 +67,17 @@ final class Encryption {
         return false;
     }
 
-    /**
-     * Creates Netty's TLS handler for a new connection. The handler releases the slot reserved by
-     * {@link #tryBeginHandshake} when the handshake ends.
-     *
-     * @param tasks runs the slow handshake tasks
-     */
-    SslHandler handler(PeerFacts peer, Executor tasks) {
-        SslHandler handler = new SslHandler(tls.engine(peer.remoteAddress()), tasks);
-        // The request pipeline applies one timeout to everything that precedes a session, including the handshake.
-        handler.setHandshakeTimeoutMillis(0);
-        var unused = handler.handshakeFuture().addListener(ended -> {
-            handshakes.decrementAndGet();
-            if (!ended.isSuccess()) {
-                failed.increment();
-            }
-        });
-        return handler;
+    /** Releases the slot of {@link #tryBeginHandshake}. */
+    void endHandshake(boolean succeeded) {
+        handshakes.decrementAndGet();
+        if (!succeeded) {
+            failed.increment();
+        }
+    }
+
+    /** Creates the engine for a new connection. May block. */
+    SSLEngine engine(InetSocketAddress client) {
+        return Optional.ofNullable(openSsl).flatMap(OpenSslEngines::engine).orElseGet(() -> tls.engine(client));
     }
 
     /** Returns the number of handshakes in progress. */
@@ -129,5 +130,8 @@ final class Encryption {
     /** Stops the threads and waits a bounded time for each. */
     void end(long timeoutMillis) throws InterruptedException {
         pool.end(timeoutMillis);
+        if (openSsl != null) {
+            openSsl.close();
+        }
     }
 }

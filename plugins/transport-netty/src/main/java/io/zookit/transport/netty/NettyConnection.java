@@ -199,7 +199,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         expectHandshake(true);
         tls = side;
         var unused = context.channel().closeFuture().addListener(closed -> {
-            if (side.isHandshaking()) {
+            if (outbound && side.isHandshaking()) {
                 // The TLS handler would close its engine, and so wait for a task that may be blocked on a revocation
                 // check.
                 // Its removal passes on raw input, which a closing connection discards.

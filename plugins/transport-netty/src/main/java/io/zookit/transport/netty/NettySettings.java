@@ -69,6 +69,7 @@ record NettySettings(
             Setting.standard("portUnification", "client.portUnification"),
             Setting.standard("certReload", "client.certReload"),
             Setting.standard("outstandingHandshakeLimit", "netty.server.outstandingHandshake.limit"),
+            Setting.standard(OpenSslEngines.SETTING, OpenSslEngines.SETTING),
             Setting.standard(FIRST_BYTE, FIRST_BYTE));
 
     static final List<Setting> DECLARED =

@@ -38,6 +38,7 @@ public final class NettyTransportProvider implements TransportProvider {
                 context.threads("tls-outbound"),
                 () -> new Encryption(
                         ServerTls.open(context.settings(), context.clock()),
+                        OpenSslEngines.isSelected(context.settings()),
                         settings.firstByteMillis(),
                         settings.handshakesMax(),
                         context.threads("tls")));

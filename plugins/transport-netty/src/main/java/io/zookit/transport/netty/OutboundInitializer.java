@@ -93,7 +93,7 @@ final class OutboundInitializer extends ChannelInboundHandlerAdapter {
                             new AdaptiveRecvByteBufAllocator(64, 2_048, TlsState.PART_BYTES).maxMessagesPerRead(1));
             channel.pipeline().addLast(tls);
         }
-        channel.pipeline().addLast(new ConnectionChannelHandler(round, settings, null, this::open));
+        channel.pipeline().addLast(new ConnectionChannelHandler(round, settings, false, this::open));
         channel.pipeline().remove(this);
         channel.config().setAutoRead(true);
         channel.pipeline().fireChannelActive();
@@ -104,7 +104,9 @@ final class OutboundInitializer extends ChannelInboundHandlerAdapter {
     private ByteReceiver open(NettyConnection connection) {
         connection.markOutbound();
         if (tls != null) {
-            connection.byTls(new TlsState(tls));
+            TlsState state = new TlsState();
+            state.use(tls);
+            connection.byTls(state);
         }
         return opened.apply(connection);
     }

@@ -1,6 +1,7 @@
 package io.zookit.transport.netty;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
@@ -8,16 +9,21 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.zookit.spi.transport.ByteReceiver;
+import io.zookit.tls.HandshakeFailure;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Detects whether a client uses TLS and splits its input into TLS records. This is the first handler of every channel
  * that may use TLS.
  *
- * <p>If the first byte starts a handshake, Netty's TLS handler is added after this one. That handler receives one
- * complete record at a time, and none while a handshake task is running, so it never has to buffer input. This class
+ * <p>The records of the handshake go to a {@link ServerHandshake} on the pool. Netty's TLS handler is then added after this
+ * one. It receives one complete record at a time, so it never has to buffer input. This class
  * buffers the remaining bytes, which count against the memory limit for partially received requests.
  *
  * <p>Netty's handler closes a connection that has more than 64 KiB of unsent responses to TLS key updates, counting 256
@@ -37,6 +43,9 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     /** Maximum length of an encrypted record (RFC 5246). */
     private static final int RECORD_BYTES_MAX = 16 * 1024 + 2048;
 
+    /** Further records are added to a task of the handshake up to this size, because its input is not charged. */
+    private static final int TASK_BYTES = 4 << 10;
+
     private final Encryption encryption;
     private final boolean takesPlain;
     private final ConnectionChannelHandler connection;
@@ -44,9 +53,12 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     private @Nullable ScheduledFuture<?> silence;
     private @Nullable InboundBuffer records;
     private @Nullable TlsState side;
-    private @Nullable SslHandler tls;
-    /** Number of handshake tasks that are running on other threads. */
-    private int tasks;
+
+    /** Present until the handshake has ended. */
+    private @Nullable ServerHandshake handshake;
+
+    /** Whether the pool has the handshake. */
+    private boolean busy;
 
     private boolean hasBegun;
 
@@ -74,7 +86,6 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext removed) {
-        cancelHandshake();
         endSilence();
         release();
     }
@@ -151,12 +162,12 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             to.close();
             return;
         }
-        SslHandler handler = encryption.handler(to.peer(), this::runElsewhere);
-        tls = handler;
-        side = new TlsState(handler);
+        InetSocketAddress client = to.peer().remoteAddress();
+        handshake = new ServerHandshake(() -> encryption.engine(client));
+        side = new TlsState();
         records = new InboundBuffer(new Records(), reading.alloc());
-        reading.pipeline().addAfter(reading.name(), null, handler);
         to.byTls(side);
+        var unused = reading.channel().closeFuture().addListener(closed -> abortHandshake());
     }
 
     /** Consumes complete records and leaves the remaining bytes. */
@@ -172,11 +183,10 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
 
     private boolean take(ByteBuffer bytes) {
         NettyConnection to = connection.connection();
-        while (tasks == 0 && bytes.remaining() >= HEADER_BYTES && to != null && !to.isClosing()) {
+        while (!busy && bytes.remaining() >= HEADER_BYTES && to != null && !to.isClosing()) {
             int kind = bytes.get(bytes.position());
             int length = bytes.getShort(bytes.position() + 3) & 0xffff;
-            boolean again =
-                    kind == HANDSHAKE && tls != null && tls.handshakeFuture().isSuccess();
+            boolean again = kind == HANDSHAKE && handshake == null;
             if (kind < FIRST_KIND
                     || kind > LAST_KIND
                     || bytes.get(bytes.position() + 1) != MAJOR_VERSION
@@ -195,9 +205,13 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             if (bytes.remaining() < HEADER_BYTES + length) {
                 return true;
             }
-            pass(bytes, HEADER_BYTES + length);
+            if (handshake == null) {
+                pass(bytes, HEADER_BYTES + length);
+            } else {
+                submit(handshake, takeRecords(bytes, HEADER_BYTES + length));
+            }
         }
-        return tasks == 0;
+        return !busy;
     }
 
     private void pass(ByteBuffer bytes, int length) {
@@ -210,19 +224,29 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         context.fireChannelRead(record);
     }
 
-    /** Runs a slow handshake task, such as signing or certificate validation, on the TLS thread pool. */
-    private void runElsewhere(Runnable task) {
-        ChannelHandlerContext here = context;
-        if (here == null) {
-            throw new IllegalStateException("the handshake began before the channel was initialized");
+    /** Copies one record, and the complete ones behind it that fit into the same task. */
+    private static ByteBuffer takeRecords(ByteBuffer bytes, int firstBytes) {
+        int total = firstBytes;
+        while (total + HEADER_BYTES <= bytes.remaining()) {
+            int end = total + HEADER_BYTES + (bytes.getShort(bytes.position() + total + 3) & 0xffff);
+            if (end > Math.min(TASK_BYTES, bytes.remaining())) {
+                break;
+            }
+            total = end;
         }
+        byte[] copy = new byte[total];
+        bytes.get(copy);
+        return ByteBuffer.wrap(copy);
+    }
+
+    private void submit(ServerHandshake running, ByteBuffer input) {
+        ChannelHandlerContext here = Objects.requireNonNull(context);
         Runnable work = () -> {
+            ServerHandshake.Step step = running.advance(input);
             try {
-                // Netty's task submits its own continuation to the event loop, so that continuation runs before
-                // wasDone().
-                task.run();
-            } finally {
-                here.executor().execute(this::wasDone);
+                here.executor().execute(() -> advanced(here, running, step, input));
+            } catch (RejectedExecutionException transportClosed) {
+                running.release();
             }
         };
         if (hasBegun) {
@@ -232,7 +256,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             hasBegun = true;
             firstTask = work;
         }
-        tasks++;
+        busy = true;
     }
 
     /** Drops the handshake of a client that has given up before it started. Returns whether there was one. */
@@ -242,23 +266,65 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         return queued != null && encryption.pool().cancel(queued);
     }
 
-    private void wasDone() {
-        tasks--;
+    private void abortHandshake() {
+        if (handshake != null) {
+            cancelHandshake();
+            if (!busy) {
+                handshake.release();
+            }
+            handshake = null;
+            encryption.endHandshake(false);
+        }
+    }
+
+    /** @param rest the records that followed the handshake */
+    private void advanced(
+            ChannelHandlerContext here, ServerHandshake running, ServerHandshake.Step step, ByteBuffer rest) {
+        busy = false;
         firstTask = null;
         NettyConnection to = connection.connection();
-        if (tasks > 0 || context == null || context.isRemoved() || records == null || to == null) {
+        if (handshake == null || to == null || to.isClosing()) {
+            running.release();
             return;
         }
-        records.offerLeft();
-        context.fireChannelReadComplete();
+        Exception failure = step.failure();
+        if (failure != null) {
+            encryption.failures().report(to.peer().remoteAddress(), HandshakeFailure.reason(failure));
+            to.close();
+        }
+        if (step.output().hasRemaining()) {
+            var unused = here.writeAndFlush(Unpooled.wrappedBuffer(step.output()));
+        }
+        // A failed write may have closed the channel.
+        if (handshake == null || to.isClosing()) {
+            return;
+        }
+        SSLEngine established = step.established();
+        if (established != null) {
+            addHandler(here, established);
+            take(rest);
+        }
+        Objects.requireNonNull(records).offerLeft();
+        here.fireChannelReadComplete();
         publishState(to);
         passEnd();
+    }
+
+    private void addHandler(ChannelHandlerContext here, SSLEngine established) {
+        handshake = null;
+        encryption.endHandshake(true);
+        SslHandler handler = new SslHandler(established);
+        handler.setHandshakeTimeoutMillis(0);
+        here.pipeline().addAfter(here.name(), null, handler);
+        Objects.requireNonNull(side).use(handler);
+        // Makes the handler notice that the handshake is complete.
+        here.channel().flush();
     }
 
     private void publishState(NettyConnection to) {
         if (side != null && records != null) {
             // Reading continues until more bytes arrive, so that a close is noticed.
-            side.keeps(records.leftBytes(), tasks > 0 && records.leftBytes() > 0);
+            side.keeps(records.leftBytes(), busy && records.leftBytes() > 0);
             to.belowChanged();
         }
     }
@@ -277,7 +343,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     private void passEnd() {
-        if (inputEnd != null && tasks == 0 && context != null) {
+        if (inputEnd != null && !busy && context != null) {
             Object event = inputEnd;
             inputEnd = null;
             context.fireUserEventTriggered(event);

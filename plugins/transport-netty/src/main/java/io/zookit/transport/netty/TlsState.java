@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,17 @@ final class TlsState {
     /** Maximum plaintext size of one record. */
     static final int PART_BYTES = 16 * 1024;
 
-    private final SslHandler handler;
+    /** Absent during the handshake of an accepted connection. */
+    private @Nullable SslHandler handler;
+
     private int keptBytes;
     private boolean waits;
     private @Nullable ImmutableRegion region;
     private @Nullable ChannelFuture last;
     private boolean writing;
 
-    TlsState(SslHandler handler) {
+    /** Starts to pass output to a handler. */
+    void use(SslHandler handler) {
         this.handler = handler;
         // Prevents the handler from merging the two writes of send() into one record.
         handler.setWrapDataSize(0);
@@ -46,7 +50,7 @@ final class TlsState {
     }
 
     boolean isHandshaking() {
-        return !handler.handshakeFuture().isDone();
+        return handler == null || !handler.handshakeFuture().isDone();
     }
 
     int keptBytes() {
@@ -77,6 +81,9 @@ final class TlsState {
             OutboundQueue outgoing,
             SharedWriteBuffer piece,
             ChannelFutureListener written) {
+        if (handler == null) {
+            return true;
+        }
         writing = true;
         try {
             while (last == null || last.isDone()) {
@@ -116,7 +123,10 @@ final class TlsState {
             ChannelHandlerContext context, ByteBuf part, boolean unchanging, ChannelFutureListener written) {
         int length = part.readableBytes();
         boolean oneFrame = length >= Integer.BYTES && part.getInt(part.readerIndex()) == length - Integer.BYTES;
-        if (length > 1 && !oneFrame && region == null && !handler.engine().getUseClientMode()) {
+        if (length > 1
+                && !oneFrame
+                && region == null
+                && !Objects.requireNonNull(handler).engine().getUseClientMode()) {
             // If this write fails, so does the next one.
             var unused = context.write(part.readRetainedSlice(length - 1));
         }
@@ -129,6 +139,10 @@ final class TlsState {
      * cannot be forged, so the client knows that the output is complete.
      */
     void endOutput(DuplexChannel channel) {
+        if (handler == null) {
+            var unusedEnd = channel.shutdownOutput();
+            return;
+        }
         var unused = handler.closeOutbound().addListener(sent -> {
             var unusedEnd = channel.shutdownOutput();
         });
@@ -136,7 +150,7 @@ final class TlsState {
 
     /** Sends the TLS close notification on a connection that is about to be closed. */
     void sendCloseNotify() {
-        var unused = handler.closeOutbound();
+        var unused = Objects.requireNonNull(handler).closeOutbound();
     }
 
     /** Releases the partially written {@link ImmutableRegion}, if there is one. */

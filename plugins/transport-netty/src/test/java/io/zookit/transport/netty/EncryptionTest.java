@@ -45,6 +45,7 @@ class EncryptionTest {
         AtomicInteger made = new AtomicInteger();
         Encryption encryption = new Encryption(
                 ServerTls.open(settings, ServerClock.system()),
+                false,
                 1000,
                 0,
                 work -> made.incrementAndGet() == 1 ? noThread() : new Thread(work));

@@ -91,11 +91,20 @@ class SecureConnectionTest {
         transports.forEach(Transport::close);
     }
 
+    String provider() {
+        return "JDK";
+    }
+
     private Transport transport(String... settings) {
         Map<String, String> given = new HashMap<>(Map.of(
-                "closeTimeoutMillis", "500",
-                "ssl.keyStore.location", directory.toString(),
-                "ssl.trustStore.location", directory.toString()));
+                "closeTimeoutMillis",
+                "500",
+                "ssl.sslProvider",
+                provider(),
+                "ssl.keyStore.location",
+                directory.toString(),
+                "ssl.trustStore.location",
+                directory.toString()));
         for (int i = 0; i < settings.length; i += 2) {
             given.put(settings[i], settings[i + 1]);
         }

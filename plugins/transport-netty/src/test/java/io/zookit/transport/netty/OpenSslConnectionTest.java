@@ -1,0 +1,14 @@
+package io.zookit.transport.netty;
+
+import org.junit.jupiter.api.Tag;
+
+/** The same connections with BoringSSL. */
+@Tag("slow")
+class OpenSslConnectionTest extends SecureConnectionTest {
+    OpenSslConnectionTest() throws Exception {}
+
+    @Override
+    String provider() {
+        return "OPENSSL";
+    }
+}
