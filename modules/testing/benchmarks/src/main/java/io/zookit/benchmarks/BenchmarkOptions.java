@@ -52,7 +52,7 @@ record BenchmarkOptions(
             Trials:
               (none)               throughput, CPU time and latency of each scenario on one server
               --ensemble           the same on three servers
-              --tls                the same over TLS, through a tunnel in the driver
+              --tls                the same on one server with mutual TLS
               --all                the summary table of the README: each row on each server, with ratios
               --etcd               sets, gets and idle memory of three members, beside the etcd on the PATH
               --load               run the rows of --only against servers that are already running; needs --ports and --pids
@@ -82,8 +82,9 @@ record BenchmarkOptions(
                                    (value bytes, then connections x requests in flight). --all, --load and the profiles also accept
                                    sessions, watches, children-N, discovery, curator-lock, curator-cache, shared-session, and
                                    get-in-N, set-in-N, create-in-N, delete-in-N and list-in-N (directories of N children); the
-                                   suffix @3 selects three servers. --all also accepts the prefix cold-, restart@3, failover@3,
-                                   and the groups targets, basics, clients and directories.
+                                   suffix @3 selects three servers, and the prefix tls- mutual TLS. --all also accepts the prefix
+                                   cold- (after tls-), restart@3, failover@3, comeback@3, and the groups targets, basics, clients,
+                                   secure and directories.
                                    --large accepts restart, follower, snapshot, stall, heap and crash, each with an optional :ROUNDS.
                                    --capacity accepts znodes, values, ephemerals-one, ephemerals-many, watches-one, watches-many,
                                    connections, reconnects, request, listing and missed-log. NAME:SIZE starts the search at a

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
@@ -14,20 +15,20 @@ import java.util.ServiceLoader;
  * @param leadIn the time for which the workload runs before the window
  */
 record ClientLoad(Opening opening, Duration leadIn) implements MeasuredLoad.Window {
-    /** Opens a workload on the servers with the given addresses. */
+    /** Opens a workload with the given properties of the client. */
     @FunctionalInterface
     interface Opening {
-        ClientWorkload open(ClientWorkloadProvider provider, List<String> servers) throws Exception;
+        ClientWorkload open(ClientWorkloadProvider provider, LoadTarget target, Map<String, String> properties)
+                throws Exception;
     }
 
     @Override
     public LoadResult run(LoadTarget target, Duration measured) throws IOException {
-        ClientWorkloadProvider provider = ServiceLoader.load(ClientWorkloadProvider.class)
-                .findFirst()
-                .orElseThrow(() -> new IOException("Apache's client is not on the class path: start with compare.sh"));
-        List<String> servers = target.addresses().stream().map(ServerSite::text).toList();
+        Map<String, String> properties = target.address(0) instanceof SecureAddress secure
+                ? secure.keys().clientProperties()
+                : Map.of();
         try {
-            ClientWorkload workload = opening.open(provider, servers);
+            ClientWorkload workload = opening.open(provider(), target, properties);
             try {
                 operate(workload, leadIn);
                 LoadMark begin = LoadMark.now(target.processes());
@@ -44,6 +45,12 @@ record ClientLoad(Opening opening, Duration leadIn) implements MeasuredLoad.Wind
         } catch (Exception failure) {
             throw new IOException(failure);
         }
+    }
+
+    static ClientWorkloadProvider provider() throws IOException {
+        return ServiceLoader.load(ClientWorkloadProvider.class)
+                .findFirst()
+                .orElseThrow(() -> new IOException("Apache's client is not on the class path: start with compare.sh"));
     }
 
     private static LatencyHistogram operate(ClientWorkload workload, Duration duration)

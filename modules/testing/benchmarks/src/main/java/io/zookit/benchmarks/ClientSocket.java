@@ -7,6 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
@@ -33,11 +36,13 @@ final class ClientSocket implements AutoCloseable {
     private static final int MULTI_HEADER_BYTES = 9;
     private static final int FAILED_OPERATION = -1;
 
-    private final SocketChannel channel;
+    private final SocketChannel socket;
+    private final ByteChannel channel;
     private SessionKey session;
     private int lastXid;
 
-    private ClientSocket(SocketChannel channel, SessionKey session) {
+    private ClientSocket(SocketChannel socket, ByteChannel channel, SessionKey session) {
+        this.socket = socket;
         this.channel = channel;
         this.session = session;
     }
@@ -76,12 +81,14 @@ final class ClientSocket implements AutoCloseable {
     /** Connects and sends the connect request. Call {@link #finishConnect} before reading any other response. */
     static ClientSocket beginConnect(InetSocketAddress address, SessionKey before, int timeoutMillis)
             throws IOException {
-        SocketChannel channel = SocketChannel.open(address);
+        SocketChannel socket = SocketChannel.open(address);
+        ByteChannel channel = socket;
         try {
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            channel.socket().setSoTimeout(timeoutMillis);
+            socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            socket.socket().setSoTimeout(timeoutMillis);
+            channel = SecureAddress.open(address, socket);
             send(channel, RequestFrames.connect(SESSION_TIMEOUT_MILLIS, before));
-            return new ClientSocket(channel, before);
+            return new ClientSocket(socket, channel, before);
         } catch (IOException | RuntimeException failure) {
             channel.close();
             throw failure;
@@ -92,7 +99,7 @@ final class ClientSocket implements AutoCloseable {
     void finishConnect() throws IOException {
         ByteBuffer answer = receive(channel, CONNECT_RESPONSE_BYTES);
         if (answer.getInt(TIMEOUT_OFFSET) <= 0 || answer.getLong(SESSION_OFFSET) == 0) {
-            throw new SessionLostException("the server at " + channel.getRemoteAddress() + " refused the session");
+            throw new SessionLostException("the server at " + socket.getRemoteAddress() + " refused the session");
         }
         byte[] password = new byte[SessionKey.PASSWORD_BYTES];
         answer.get(PASSWORD_OFFSET, password);
@@ -217,8 +224,13 @@ final class ClientSocket implements AutoCloseable {
     }
 
     /** Returns the channel for further non-blocking use. Xids continue after {@link #lastXid}. */
-    SocketChannel channel() {
+    ByteChannel channel() {
         return channel;
+    }
+
+    /** Makes the connection non-blocking, and selects it for reading. */
+    SelectionKey register(Selector selector, Object attachment) throws IOException {
+        return socket.configureBlocking(false).register(selector, SelectionKey.OP_READ, attachment);
     }
 
     int lastXid() {
@@ -248,19 +260,18 @@ final class ClientSocket implements AutoCloseable {
         return reply.getInt(ERROR_OFFSET);
     }
 
-    private static void send(SocketChannel channel, ByteBuffer frame) throws IOException {
+    private static void send(ByteChannel channel, ByteBuffer frame) throws IOException {
         while (frame.hasRemaining()) {
             channel.write(frame);
         }
     }
 
-    private static ByteBuffer receive(SocketChannel channel, int atLeastBytes) throws IOException {
+    private static ByteBuffer receive(ByteChannel channel, int atLeastBytes) throws IOException {
         return receive(channel, atLeastBytes, LONGEST_REPLY_BYTES);
     }
 
-    private static ByteBuffer receive(SocketChannel channel, int atLeastBytes, int atMostBytes) throws IOException {
-        // The stream honors the socket timeout; the channel does not.
-        InputStream stream = channel.socket().getInputStream();
+    private static ByteBuffer receive(ByteChannel channel, int atLeastBytes, int atMostBytes) throws IOException {
+        InputStream stream = SecureAddress.input(channel);
         int length = ByteBuffer.wrap(exactly(stream, 4)).getInt();
         if (length < atLeastBytes || length > atMostBytes) {
             throw new ProtocolException("the server announces a reply of " + length + " bytes");

@@ -1,6 +1,10 @@
 package io.zookit.benchmarks;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLEngine;
 
 /**
  * Opens the workloads that use Apache ZooKeeper's Java client. Its jars cannot be on the module path, so the
@@ -19,12 +23,24 @@ public interface ClientWorkloadProvider {
         void end() throws Exception;
     }
 
+    /** Creates the TLS engines of the driver's own connections. Thread-safe. */
+    interface TlsEngines {
+        /** Returns a client engine that resumes no session. */
+        SSLEngine create();
+
+        /** Frees an engine. */
+        void release(SSLEngine engine);
+    }
+
+    /** Returns native engines, so that the driver's handshakes leave the processors to the servers. They trust the key store's own certificate. */
+    TlsEngines tls(Path keyStore, String password) throws IOException;
+
     /** Opens sessions that compete for one Curator lock. An operation acquires and releases it. */
-    ClientWorkload lock(List<String> servers, int sessions) throws Exception;
+    ClientWorkload lock(List<String> servers, Map<String, String> properties, int sessions) throws Exception;
 
     /** Creates a tree. An operation loads it into a new {@code CuratorCache}. */
-    ClientWorkload cache(List<String> servers, int znodes) throws Exception;
+    ClientWorkload cache(String server, Map<String, String> properties, int znodes) throws Exception;
 
     /** Opens one session for several threads. An operation is a synchronous get or, once in ten, a set. */
-    ClientWorkload sharedSession(List<String> servers, int threads) throws Exception;
+    ClientWorkload sharedSession(String server, Map<String, String> properties, int threads) throws Exception;
 }

@@ -2,7 +2,8 @@ package io.zookit.benchmarks;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 
 /** Sends a four-letter command to a server. */
@@ -13,10 +14,11 @@ final class FourLetterClient {
 
     /** Returns the complete response. */
     static String ask(InetSocketAddress address, String word) throws IOException {
-        try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
-            socket.setSoTimeout(LONGEST_WAIT_MILLIS);
-            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        try (SocketChannel socket = SocketChannel.open(address);
+                ByteChannel channel = SecureAddress.open(address, socket)) {
+            socket.socket().setSoTimeout(LONGEST_WAIT_MILLIS);
+            channel.write(StandardCharsets.US_ASCII.encode(word));
+            return new String(SecureAddress.input(channel).readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

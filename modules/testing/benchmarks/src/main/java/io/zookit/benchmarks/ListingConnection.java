@@ -3,9 +3,8 @@ package io.zookit.benchmarks;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 
 /**
  * A session that lists a {@link ListedDirectory}. It validates the header, length and child count of each response, and
@@ -22,7 +21,7 @@ final class ListingConnection {
     private static final int ERROR_OFFSET = 16;
     private static final int BODY_OFFSET = 20;
 
-    private final SocketChannel channel;
+    private final ByteChannel channel;
     private final boolean watches;
     private final int xid;
     private final int requestBytes;
@@ -50,8 +49,8 @@ final class ListingConnection {
         while (requests.hasRemaining()) {
             requests.put(request.rewind());
         }
-        channel.configureBlocking(false);
-        channel.register(selector, SelectionKey.OP_READ, this);
+
+        socket.register(selector, this);
     }
 
     /** Sends {@code count} requests with one write. */

@@ -3,9 +3,9 @@ package io.zookit.benchmarks;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
@@ -20,7 +20,7 @@ final class LoadConnection {
     private static final int ROOM_FOR_REPLIES = 4_096;
 
     private final ClientSocket socket;
-    private final SocketChannel channel;
+    private final ByteChannel channel;
     private final SelectionKey key;
     private final FrameBlock frames;
     private final LatencyHistogram histogram;
@@ -68,8 +68,8 @@ final class LoadConnection {
         this.sentAt = new long[Integer.highestOneBit(inFlight) * 2];
         this.lastSent = socket.lastXid();
         this.lastReceived = lastSent;
-        channel.configureBlocking(false);
-        this.key = channel.register(selector, SelectionKey.OP_READ, this);
+
+        this.key = socket.register(selector, this);
     }
 
     /** Limits the total number of requests; 0 stops sending immediately. */

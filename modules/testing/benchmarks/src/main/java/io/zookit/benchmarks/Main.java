@@ -33,7 +33,7 @@ final class Main {
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
         AlternatingServers.Starting<LoadTarget> secure =
-                command -> SecureServer.start(command, options.directory(), java);
+                command -> ServerGroup.start(command, options.directory(), 1, true);
         String report =
                 switch (options.mode()) {
                     case ALL -> new SummaryTrial(options, System.err).run();
@@ -59,9 +59,20 @@ final class Main {
                                 .print();
                     case GROWTH -> new GrowthTrial(options, System.err).run();
                     case PROFILE ->
-                        new ProfileTrial(options, java, row -> servers(options, row.members()), System.err).run();
+                        new ProfileTrial(
+                                        options,
+                                        java,
+                                        row -> command -> row.start(command, options.directory()),
+                                        System.err)
+                                .run();
                     case ENSEMBLE_PROFILE ->
-                        new ProfileTrial(options, java, row -> servers(options, ENSEMBLE_SIZE), System.err).run();
+                        new ProfileTrial(
+                                        options,
+                                        java,
+                                        row -> command -> ServerGroup.start(
+                                                command, options.directory(), ENSEMBLE_SIZE, row.isSecure()),
+                                        System.err)
+                                .run();
                     case TLS_PROFILE -> new ProfileTrial(options, java, row -> secure, System.err).run();
                 };
         System.out.println(report);

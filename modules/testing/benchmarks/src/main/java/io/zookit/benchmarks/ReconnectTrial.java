@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class ReconnectTrial {
     private static final int MEMBERS = 3;
     private static final int THREADS = 20;
+    private static final int FOLLOWER_THREADS = 30;
     private static final int CLIENTS_PER_THREAD = 100;
     /** The time for which sessions are opened and closed on all servers before the measurement. */
     private static final Duration WARM_UP = Duration.ofSeconds(20);
@@ -47,7 +48,8 @@ final class ReconnectTrial {
             for (ServerCommand command : options.servers()) {
                 try (ServerGroup group = ServerGroup.start(command, options.directory(), MEMBERS)) {
                     group.under(() -> SessionStorm.run(group, Duration.ZERO, WARM_UP));
-                    long millis = comebackMillis(group);
+                    long millis = TimeUnit.NANOSECONDS.toMillis(
+                            comeback(group, group.awaitLeader(), THREADS).nanos());
                     table.add(command.name(), millis);
                     progress.printf("round %d, %s: %d ms%n", round, command.name(), millis);
                 }
@@ -56,16 +58,43 @@ final class ReconnectTrial {
         return table.print("leader killed to the last of " + THREADS * CLIENTS_PER_THREAD + " clients served");
     }
 
-    private static long comebackMillis(ServerGroup group) throws IOException, InterruptedException {
-        int leader = group.awaitLeader();
-        List<Clients> all = Stream.generate(Clients::new).limit(THREADS).toList();
+    /** Measures the return of a follower's 3,000 clients as one operation, and restarts it. It is always the same follower, so the others stay warm. */
+    static LoadResult killFollower(LoadTarget target) throws IOException {
+        if (!(target instanceof ServerGroup group) || target.addresses().size() != MEMBERS) {
+            throw new IOException("the row comeback needs the suffix @3, and servers that the benchmark starts");
+        }
         try {
-            connect(all, List.of(group.address(leader)));
+            int follower = group.awaitLeader() == 0 ? 1 : 0;
+            LoadWindow window = comeback(group, follower, FOLLOWER_THREADS);
+            group.restart(follower);
+            LatencyHistogram duration = new LatencyHistogram();
+            duration.add(window.nanos());
+            return window.result(duration);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException(interrupted);
+        }
+    }
+
+    private static LoadWindow comeback(ServerGroup group, int victim, int threads)
+            throws IOException, InterruptedException {
+        List<Clients> all = Stream.generate(Clients::new).limit(threads).toList();
+        List<Long> survivors = new ArrayList<>(group.processes());
+        survivors.remove(victim);
+        try {
+            connect(all, List.of(group.address(victim)));
+            for (Clients clients : all) {
+                clients.renew();
+            }
             Thread.sleep(SETTLE_MILLIS);
-            long killed = System.nanoTime();
-            group.kill(leader);
-            connect(all, List.of(group.address(leader + 1), group.address(leader + 2)));
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killed);
+            LoadMark killed = LoadMark.now(survivors);
+            group.kill(victim);
+            connect(all, List.of(group.address(victim + 1), group.address(victim + 2)));
+            LoadWindow window = LoadMark.now(survivors).since(killed, 1);
+            for (Clients clients : all) {
+                clients.endSessions();
+            }
+            return window;
         } finally {
             for (Clients clients : all) {
                 clients.close();
@@ -80,7 +109,7 @@ final class ReconnectTrial {
             InetSocketAddress server = servers.get(work.size() % servers.size());
             work.add(() -> clients.connect(server));
         }
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> new Thread(task, "clients"));
+        ExecutorService threads = Executors.newFixedThreadPool(all.size(), task -> new Thread(task, "clients"));
         try {
             for (Future<Clients> done : threads.invokeAll(work)) {
                 done.get();
@@ -98,7 +127,11 @@ final class ReconnectTrial {
                 new ArrayList<>(Collections.nCopies(CLIENTS_PER_THREAD, SessionKey.none()));
         private final List<ClientSocket> sockets = new ArrayList<>();
 
+        /** The connections that have the sessions. */
+        private final List<ClientSocket> current = new ArrayList<>();
+
         Clients connect(InetSocketAddress server) throws IOException, InterruptedException {
+            current.clear();
             for (int client = 0; client < sessions.size(); client++) {
                 sessions.set(client, served(server, sessions.get(client)));
             }
@@ -113,6 +146,7 @@ final class ReconnectTrial {
                     ClientSocket socket = ClientSocket.resume(server, session);
                     sockets.add(socket);
                     socket.exists("/");
+                    current.add(socket);
                     return socket.session();
                 } catch (IOException refused) {
                     if (refused instanceof SessionLostException || System.nanoTime() - began > PATIENCE_NANOS) {
@@ -120,6 +154,18 @@ final class ReconnectTrial {
                     }
                     Thread.sleep(RETRY_MILLIS);
                 }
+            }
+        }
+
+        void renew() throws IOException {
+            for (ClientSocket socket : current) {
+                socket.exists("/");
+            }
+        }
+
+        void endSessions() throws IOException {
+            for (ClientSocket socket : current) {
+                socket.endSession(socket.lastXid());
             }
         }
 

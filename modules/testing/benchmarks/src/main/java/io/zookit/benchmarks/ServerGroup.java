@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of a standalone server or an ensemble. Each server has its own port and temporary directory. Closing
@@ -45,10 +46,23 @@ final class ServerGroup implements LoadTarget {
     /** Like {@link #start(ServerCommand, Path, int)}, but prepares each site first. */
     static ServerGroup start(ServerCommand command, Path parent, int size, Preparation preparation)
             throws IOException, InterruptedException {
+        return start(command, parent, size, preparation, null);
+    }
+
+    /** Like {@link #start(ServerCommand, Path, int)}, optionally with mutual TLS on all ports. */
+    static ServerGroup start(ServerCommand command, Path parent, int size, boolean secure)
+            throws IOException, InterruptedException {
+        return start(command, parent, size, site -> {}, secure ? ServerKeys.in(parent) : null);
+    }
+
+    private static ServerGroup start(
+            ServerCommand command, Path parent, int size, Preparation preparation, @Nullable ServerKeys keys)
+            throws IOException, InterruptedException {
         ServerGroup group = new ServerGroup(command);
         try {
             for (int number = 0; number < size; number++) {
-                group.sites.add(ServerSite.below(parent, group.sites));
+                ServerSite site = ServerSite.below(parent, group.sites);
+                group.sites.add(keys == null ? site : site.secured(keys));
             }
             if (size > 1) {
                 ServerSite.join(group.sites);

@@ -43,6 +43,13 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
         return site;
     }
 
+    /** Returns this site with mutual TLS on all ports. */
+    ServerSite secured(ServerKeys keys) throws IOException {
+        ServerSite site = new ServerSite(directory, new SecureAddress(address, keys));
+        site.configure(Map.of());
+        return site;
+    }
+
     /** Formats an address for a connect string. */
     static String text(InetSocketAddress address) {
         return address.getAddress().getHostAddress() + ":" + address.getPort();
@@ -64,14 +71,18 @@ record ServerSite(Path directory, InetSocketAddress address) implements AutoClos
      * Writes the configuration. It is the same for every server, and leaves all performance settings at their defaults.
      */
     void configure(Map<String, String> more) throws IOException {
+        String portKey = address instanceof SecureAddress ? "secureClientPort" : "clientPort";
         List<String> lines = new ArrayList<>(List.of(
                 "tickTime=2000",
                 "dataDir=" + data(),
-                "clientPort=" + address.getPort(),
-                "clientPortAddress=127.0.0.1",
+                portKey + "=" + address.getPort(),
+                portKey + "Address=127.0.0.1",
                 "maxClientCnxns=0",
                 "forceSync=yes",
                 "admin.enableServer=false"));
+        if (address instanceof SecureAddress secure) {
+            secure.keys().serverSettings().forEach((key, value) -> lines.add(key + "=" + value));
+        }
         more.forEach((key, value) -> lines.add(key + "=" + value));
         Files.write(config(), lines);
     }

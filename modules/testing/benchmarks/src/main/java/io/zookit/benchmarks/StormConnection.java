@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -30,14 +31,16 @@ final class StormConnection implements AutoCloseable {
     private final ByteBuffer input = ByteBuffer.allocateDirect(256);
     private final ByteBuffer connect = RequestFrames.connect(TIMEOUT_MILLIS, SessionKey.none());
     private final ByteBuffer closeSession = RequestFrames.closeSession(CLOSE_XID);
-    private SocketChannel channel;
+    private SocketChannel socket;
+    private ByteChannel channel;
     private long begunNanos;
     private boolean isOpen;
 
-    private StormConnection(InetSocketAddress address, Selector selector, SocketChannel channel) {
+    private StormConnection(InetSocketAddress address, Selector selector, SocketChannel socket) {
         this.address = address;
         this.selector = selector;
-        this.channel = channel;
+        this.socket = socket;
+        this.channel = socket;
     }
 
     static StormConnection begin(InetSocketAddress address, Selector selector) throws IOException {
@@ -55,12 +58,13 @@ final class StormConnection implements AutoCloseable {
         isOpen = false;
         input.clear();
         begunNanos = System.nanoTime();
-        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        channel.setOption(StandardSocketOptions.SO_LINGER, RESET);
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        socket.setOption(StandardSocketOptions.SO_LINGER, RESET);
         // A loopback connect completes immediately; the measured work comes after it.
-        channel.connect(address);
-        channel.configureBlocking(false);
-        channel.register(selector, SelectionKey.OP_READ, this);
+        socket.connect(address);
+        socket.configureBlocking(false);
+        socket.register(selector, SelectionKey.OP_READ, this);
+        channel = SecureAddress.open(address, socket);
         send(connect.rewind());
     }
 
@@ -109,7 +113,8 @@ final class StormConnection implements AutoCloseable {
     /** Closes the connection and opens another. */
     void again() throws IOException {
         channel.close();
-        channel = SocketChannel.open();
+        socket = SocketChannel.open();
+        channel = socket;
         dial();
     }
 

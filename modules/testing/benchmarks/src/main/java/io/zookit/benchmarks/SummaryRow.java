@@ -2,6 +2,7 @@ package io.zookit.benchmarks;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -33,12 +34,18 @@ record SummaryRow(
     /** The rows that use Apache's Java client. */
     static final String CLIENTS = "curator-lock@3,curator-cache@3,shared-session@3";
 
+    /** The rows with the security of the production configuration. */
+    static final String SECURE = "tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-curator-lock@3,"
+            + "tls-sessions@3,tls-cold-sessions@3,tls-comeback@3,tls-cold-comeback@3";
+
     /** The basic operations in small and in large directories. */
     static final String DIRECTORIES = "get-in-10,set-in-10,create-in-10,delete-in-10,list-in-10,"
             + "get-in-40000,set-in-40000,create-in-40000,delete-in-40000,list-in-40000";
 
     private static final String ENSEMBLE_SUFFIX = "@3";
     private static final String COLD_PREFIX = "cold-";
+    private static final String TLS_PREFIX = "tls-";
+    private static final MeasuredLoad.Window COMEBACK = (target, measured) -> ReconnectTrial.killFollower(target);
     private static final Pattern CHILDREN = Pattern.compile("children-(\\d{1,6})");
     private static final Pattern IN_DIRECTORIES = Pattern.compile("(get|set|create|delete|list)-in-(\\d{1,6})");
     private static final int ENSEMBLE_SIZE = 3;
@@ -66,7 +73,7 @@ record SummaryRow(
     }
 
     /**
-     * Parses a comma-separated list of rows, which may include the groups {@code targets}, {@code basics}, {@code clients} and
+     * Parses a comma-separated list of rows, which may include the groups {@code targets}, {@code basics}, {@code clients}, {@code secure} and
      * {@code directories}.
      *
      * @throws IllegalArgumentException if a name is unknown
@@ -75,6 +82,7 @@ record SummaryRow(
         String expanded = names.replace("targets", TARGETS)
                 .replace("basics", BASICS)
                 .replace("clients", CLIENTS)
+                .replace("secure", SECURE)
                 .replace("directories", DIRECTORIES);
         return Stream.of(expanded.split(",", -1))
                 .distinct()
@@ -88,6 +96,16 @@ record SummaryRow(
         }
         if (name.equals("failover@3")) {
             return crash(name, "leader killed to next acknowledged write", Kind.FAILOVER);
+        }
+        if (name.startsWith(TLS_PREFIX)) {
+            SummaryRow plain = parse(name.substring(TLS_PREFIX.length()));
+            return new SummaryRow(
+                    name,
+                    plain.title + ", TLS",
+                    plain.members,
+                    plain.kind,
+                    plain.load().window(),
+                    plain.figures);
         }
         boolean isEnsemble = name.endsWith(ENSEMBLE_SUFFIX);
         boolean isCold = name.startsWith(COLD_PREFIX);
@@ -129,6 +147,11 @@ record SummaryRow(
                         "open and close a session",
                         (target, measured) -> SessionStorm.run(target, leadIn, measured),
                         RATE);
+            case "comeback" ->
+                warm(
+                        "3,000 clients of a killed follower are back",
+                        COMEBACK,
+                        List.of(Figure.MILLIS, Figure.CPU_MILLIS));
             case "watches" ->
                 warm(
                         "watch event to one of 1,000 watchers",
@@ -143,17 +166,30 @@ record SummaryRow(
             case "curator-lock" ->
                 warm(
                         "Curator lock handover, 8 sessions",
-                        new ClientLoad((provider, servers) -> provider.lock(servers, LOCK_SESSIONS), leadIn),
+                        new ClientLoad(
+                                (provider, target, properties) -> provider.lock(
+                                        target.addresses().stream()
+                                                .map(ServerSite::text)
+                                                .toList(),
+                                        properties,
+                                        LOCK_SESSIONS),
+                                leadIn),
                         RATE);
             case "curator-cache" ->
                 warm(
                         "load a CuratorCache of 100,000 znodes",
-                        new ClientLoad((provider, servers) -> provider.cache(servers, CACHED_ZNODES), Duration.ZERO),
+                        new ClientLoad(
+                                (provider, target, properties) ->
+                                        provider.cache(ServerSite.text(follower(target)), properties, CACHED_ZNODES),
+                                Duration.ZERO),
                         List.of(Figure.MILLIS, Figure.CPU_MILLIS));
             case "shared-session" ->
                 warm(
                         "32 threads share a session",
-                        new ClientLoad((provider, servers) -> provider.sharedSession(servers, SHARING_THREADS), leadIn),
+                        new ClientLoad(
+                                (provider, target, properties) -> provider.sharedSession(
+                                        ServerSite.text(follower(target)), properties, SHARING_THREADS),
+                                leadIn),
                         List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU));
             default -> scenario(Scenario.parse(name), leadIn);
         };
@@ -189,9 +225,24 @@ record SummaryRow(
         return new SummaryRow(name, title, ENSEMBLE_SIZE, kind, null, List.of(Figure.MILLIS));
     }
 
-    /** Returns whether the named server can run this row. A real client needs a tree, which the null server lacks. */
+    /** Returns whether the named server can run this row. The null server has no tree, sessions or TLS. */
     boolean runsOn(String server) {
-        return !(window instanceof ClientLoad && server.equals(ServerCommand.NULL));
+        return !server.equals(ServerCommand.NULL)
+                || !(window instanceof ClientLoad || COMEBACK.equals(window) || isSecure());
+    }
+
+    boolean isSecure() {
+        return name.startsWith(TLS_PREFIX);
+    }
+
+    /** Starts servers for this row. With TLS, opening 3,000 sessions can take longer than the usual timeout. */
+    ServerGroup start(ServerCommand command, Path parent) throws IOException, InterruptedException {
+        return ServerGroup.start(isSecure() ? command.withSetting("maxSessionTimeout", "600000") : command, parent, members, isSecure());
+    }
+
+    /** Returns the load that warms up the servers. */
+    MeasuredLoad warmUpLoad() {
+        return (COMEBACK.equals(window) ? parse("sessions") : this).load();
     }
 
     /**

@@ -5,8 +5,10 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Measures each row of the summary table on each server, in interleaved rounds. */
 final class SummaryTrial {
@@ -36,11 +38,11 @@ final class SummaryTrial {
     /** Runs all rows and returns the table. If a row fails, the results so far are printed as progress. */
     String run() throws IOException, InterruptedException {
         try {
-            for (int members : rows(SummaryRow.Kind.WARM).stream()
-                    .map(SummaryRow::members)
-                    .distinct()
-                    .toList()) {
-                measureWarm(members);
+            for (List<SummaryRow> sameServers : rows(SummaryRow.Kind.WARM).stream()
+                    .collect(Collectors.groupingBy(
+                            row -> List.of(row.members(), row.isSecure()), LinkedHashMap::new, Collectors.toList()))
+                    .values()) {
+                measureWarm(sameServers);
             }
             for (SummaryRow row : rows(SummaryRow.Kind.COLD)) {
                 measureCold(row);
@@ -53,18 +55,19 @@ final class SummaryTrial {
         return table.print();
     }
 
-    private void measureWarm(int members) throws IOException, InterruptedException {
-        Duration standard = members == 1 ? STANDALONE_WARM_UP : ENSEMBLE_WARM_UP;
+    private void measureWarm(List<SummaryRow> rows) throws IOException, InterruptedException {
+        SummaryRow first = rows.get(0);
+        List<ServerCommand> commands = options.servers().stream()
+                .filter(command -> rows.stream().anyMatch(row -> row.runsOn(command.name())))
+                .toList();
+        Duration standard = first.members() == 1 ? STANDALONE_WARM_UP : ENSEMBLE_WARM_UP;
         Duration limit = Objects.requireNonNullElse(options.warmUp(), standard);
-        try (AlternatingServers<ServerGroup> groups = AlternatingServers.start(
-                options.servers(), command -> ServerGroup.start(command, options.directory(), members))) {
+        try (AlternatingServers<ServerGroup> groups =
+                AlternatingServers.start(commands, command -> first.start(command, options.directory()))) {
             if (options.warmUp() == null) {
                 warmUp(groups, FIRST_LOAD, limit);
             }
-            for (SummaryRow row : rows(SummaryRow.Kind.WARM)) {
-                if (row.members() != members) {
-                    continue;
-                }
+            for (SummaryRow row : rows) {
                 warmUp(groups, row, limit);
                 for (int round = 1; round <= options.rounds(); round++) {
                     for (ServerGroup group : next(groups, row)) {
@@ -78,7 +81,7 @@ final class SummaryTrial {
     private void warmUp(AlternatingServers<ServerGroup> groups, SummaryRow row, Duration limit) throws IOException {
         for (ServerGroup group : next(groups, row)) {
             progress.printf("warming up %s with %s%n", group.name(), row.name());
-            WarmUp.atMost(limit).run(group, List.of(row.load()));
+            WarmUp.atMost(limit).run(group, List.of(row.warmUpLoad()));
         }
     }
 
@@ -91,7 +94,7 @@ final class SummaryTrial {
         commands.removeIf(command -> !row.runsOn(command.name()));
         for (int round = 1; round <= options.rounds(); round++) {
             for (ServerCommand command : commands) {
-                try (ServerGroup group = ServerGroup.start(command, options.directory(), row.members())) {
+                try (ServerGroup group = row.start(command, options.directory())) {
                     add(
                             round,
                             row,

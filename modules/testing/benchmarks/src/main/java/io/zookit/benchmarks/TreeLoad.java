@@ -106,8 +106,8 @@ record TreeLoad(TreeShape shape, int znodes) {
             IntFunction<ByteBuffer> requests,
             LatencyHistogram histogram)
             throws IOException {
-        DataInputStream input = new DataInputStream(
-                new BufferedInputStream(socket.channel().socket().getInputStream(), BUFFER_BYTES));
+        DataInputStream input =
+                new DataInputStream(new BufferedInputStream(SecureAddress.input(socket.channel()), BUFFER_BYTES));
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         ArrayDeque<Batch> batches = new ArrayDeque<>();
         int sent = 0;

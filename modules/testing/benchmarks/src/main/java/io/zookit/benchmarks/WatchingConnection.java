@@ -3,7 +3,6 @@ package io.zookit.benchmarks;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 
 /**
@@ -39,8 +38,7 @@ final class WatchingConnection {
      */
     static void begin(ClientSocket socket, Selector selector, String path) throws IOException {
         WatchingConnection connection = new WatchingConnection(socket, path);
-        socket.channel().configureBlocking(false);
-        socket.channel().register(selector, SelectionKey.OP_READ, connection);
+        socket.register(selector, connection);
         connection.read();
     }
 

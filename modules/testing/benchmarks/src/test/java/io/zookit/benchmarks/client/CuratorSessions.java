@@ -1,12 +1,12 @@
 package io.zookit.benchmarks.client;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryNTimes;
-import org.apache.zookeeper.client.FourLetterWordMain;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Opens sessions that stay on one server and do not retry, so that a failure ends the measurement. */
 final class CuratorSessions {
@@ -14,9 +14,13 @@ final class CuratorSessions {
 
     private CuratorSessions() {}
 
-    static CuratorFramework open(String server) throws IOException, InterruptedException {
+    static CuratorFramework open(String server, Map<String, String> properties)
+            throws IOException, InterruptedException {
+        ZKClientConfig config = new ZKClientConfig();
+        properties.forEach(config::setProperty);
         CuratorFramework client = CuratorFrameworkFactory.builder()
                 .connectString(server)
+                .zkClientConfig(config)
                 .ensembleTracker(false)
                 .retryPolicy(new RetryNTimes(0, 0))
                 .build();
@@ -26,13 +30,5 @@ final class CuratorSessions {
             throw new IOException("cannot connect to " + server);
         }
         return client;
-    }
-
-    /** Avoids the leader of an ensemble, because a single client's latency depends on the role of its server. */
-    static CuratorFramework openOnFollower(List<String> servers) throws Exception {
-        String[] first = servers.get(0).split(":", -1);
-        boolean leads = FourLetterWordMain.send4LetterWord(first[0], Integer.parseInt(first[1]), "srvr")
-                .contains("Mode: leader");
-        return open(servers.get(leads ? 1 % servers.size() : 0));
     }
 }

@@ -3,6 +3,7 @@ package io.zookit.benchmarks.client;
 import io.zookit.benchmarks.ClientWorkloadProvider.ClientWorkload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.curator.framework.CuratorFramework;
@@ -15,9 +16,9 @@ final class LockWorkload implements ClientWorkload {
     private final List<CuratorFramework> clients = new ArrayList<>();
     private final List<InterProcessMutex> locks = new ArrayList<>();
 
-    LockWorkload(List<String> servers, int sessions) throws Exception {
+    LockWorkload(List<String> servers, Map<String, String> properties, int sessions) throws Exception {
         for (int number = 0; number < sessions; number++) {
-            CuratorFramework client = CuratorSessions.open(servers.get(number % servers.size()));
+            CuratorFramework client = CuratorSessions.open(servers.get(number % servers.size()), properties);
             clients.add(client);
             locks.add(new InterProcessMutex(client, PATH));
         }
