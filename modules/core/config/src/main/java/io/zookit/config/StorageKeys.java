@@ -30,7 +30,7 @@ final class StorageKeys {
                             number(1, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             65_536,
                             "The disk space that is preallocated for the transaction log at a time, from 4 to"
-                                    + " 1048576. mapdb uses less when disk space is low.")
+                                    + " 1048576. mapdb uses less if the log grows slowly or disk space is low.")
                     .ofPlugin(),
             prefixed(
                             "fsync.warningthresholdms",
@@ -61,7 +61,7 @@ final class StorageKeys {
                             number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             0,
                             "With the files storage, the size above which a new log file is started; 0 or less disables"
-                                    + " the limit. The log files of mapdb have the size preAllocSize.")
+                                    + " the limit. The log files of mapdb have at most the size preAllocSize.")
                     .ofPlugin(),
             prefixed(
                             "commitLogCount",

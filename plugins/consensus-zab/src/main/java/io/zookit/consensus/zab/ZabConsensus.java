@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(ZabConsensus.class);
 
+    /** The clients that have waited for this server come first. */
+    private static final int PRELOAD_DELAY_MILLIS = 500;
+
     private final EnsembleSettings settings;
     private final PeerThreads threads;
     private final PeerThreads loopThread;
@@ -34,6 +37,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
     private final PortListeners listeners;
     private final MemberParts parts;
     private boolean preloaded;
+    private long preloadMillis = Long.MAX_VALUE;
 
     ZabConsensus(PluginContext context, EnsembleSettings settings, PeerSockets sockets) {
         super(settings.member());
@@ -124,8 +128,13 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
         super.endCycle();
         quorum.endCycle();
         if (!preloaded && !mode().equals("looking")) {
-            preloaded = true;
-            preloadClasses();
+            long now = parts().clock().monotonicMillis();
+            preloadMillis = Math.min(preloadMillis, now + PRELOAD_DELAY_MILLIS);
+            // zkArchive.sh records the classes of a leader that runs only briefly.
+            preloaded = now >= preloadMillis || mode().equals("leader");
+            if (preloaded) {
+                preloadClasses();
+            }
         }
     }
 

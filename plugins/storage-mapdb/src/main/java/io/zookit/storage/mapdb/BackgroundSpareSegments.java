@@ -40,6 +40,9 @@ final class BackgroundSpareSegments implements SpareSegments {
      */
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Recovery reads all unused zeros, so a log that grows slowly gets files of this size. */
+    static final long FILLED_BYTES_MIN = 4 << 20;
+
     private static final String NAME = "log.spare";
 
     private final DiskCalls disk;
@@ -60,7 +63,7 @@ final class BackgroundSpareSegments implements SpareSegments {
      * Creates the preallocator and reuses the spare file of the previous run, if there is one.
      *
      * @param directory the directory in which files are created
-     * @param bytes the default segment size
+     * @param bytes the largest size of an ordinary segment
      * @param threads creates one thread per file; {@link #close} waits for that thread
      */
     BackgroundSpareSegments(DiskCalls disk, ServerClock clock, Path directory, long bytes, ThreadFactory threads) {
@@ -75,20 +78,24 @@ final class BackgroundSpareSegments implements SpareSegments {
 
     private @Nullable SpareFile left() {
         try {
-            return SpareFile.kept(disk, directory, NAME, bytes);
+            return SpareFile.kept(disk, directory, NAME, filledBytes(0), bytes);
         } catch (StorageException e) {
             LOGGER.warn("Cannot reuse the preallocated log file: {}", e.getMessage());
             return null;
         }
     }
 
-    private void prepare() {
+    private long filledBytes(long wantedBytes) {
+        return Math.min(bytes, Math.max(FILLED_BYTES_MIN, wantedBytes));
+    }
+
+    private void prepare(long length) {
         SpareFile made = null;
         stepBeganNanos = clock.monotonicNanos();
         try {
             made = usableBytes() < 2 * bytes
                     ? null
-                    : SpareFile.filled(disk, directory, NAME, bytes, this::stopsAfterPause);
+                    : SpareFile.filled(disk, directory, NAME, length, this::stopsAfterPause);
         } catch (StorageException e) {
             // The log continues without a spare file. If the disk is full, the log's next write fails and stops the
             // log.
@@ -123,11 +130,11 @@ final class BackgroundSpareSegments implements SpareSegments {
     }
 
     @Override
-    public synchronized void request() {
+    public synchronized void request(long wantedBytes) {
         boolean isTooEarly = wasInVain && clock.monotonicNanos() - triedNanos < RETRY_NANOS;
         if (state == State.IDLE && !isTooEarly) {
             state = State.WANTED;
-            thread = threads.newThread(this::prepare);
+            thread = threads.newThread(() -> prepare(filledBytes(wantedBytes)));
             start(thread);
         }
     }
@@ -149,7 +156,7 @@ final class BackgroundSpareSegments implements SpareSegments {
 
     @Override
     public SpareFile take(long bytesMin) {
-        SpareFile filled = bytesMin > bytes ? null : takeFilled();
+        SpareFile filled = takeFilled(bytesMin);
         if (filled != null && !exists(filled.volume().path())) {
             filled.volume().close();
             filled = null;
@@ -188,8 +195,8 @@ final class BackgroundSpareSegments implements SpareSegments {
         }
     }
 
-    private synchronized @Nullable SpareFile takeFilled() {
-        if (state != State.READY) {
+    private synchronized @Nullable SpareFile takeFilled(long bytesMin) {
+        if (state != State.READY || spare == null || spare.bytes() < bytesMin) {
             return null;
         }
         SpareFile taken = spare;

@@ -8,11 +8,21 @@ package io.zookit.storage.mapdb;
 final class LogGrowthRate {
     private static final long CALM_NANOS = 10_000_000_000L;
 
-    private long begunNanos;
+    /** A preallocated segment should last this long. */
+    private static final long FILLED_NANOS = 60_000_000_000L;
 
-    /** Records the start of a new segment. */
-    void fileBegins(long nowNanos) {
+    private long begunNanos;
+    private long begunOffset;
+
+    /** Records that writing starts at an offset of a segment. */
+    void fileBegins(long nowNanos, long offset) {
         begunNanos = nowNanos;
+        begunOffset = offset;
+    }
+
+    /** Returns the size for the next preallocated segment, given the end of the current one. */
+    long wantedBytes(long nowNanos, long offset) {
+        return (long) ((double) (offset - begunOffset) * FILLED_NANOS / Math.max(1, nowNanos - begunNanos));
     }
 
     /**

@@ -3,7 +3,7 @@ package io.zookit.storage.mapdb;
 /** The source of segment files for a read-only view, which needs none. */
 final class NoSpareSegments implements SpareSegments {
     @Override
-    public void request() {}
+    public void request(long wantedBytes) {}
 
     @Override
     public boolean isReady() {

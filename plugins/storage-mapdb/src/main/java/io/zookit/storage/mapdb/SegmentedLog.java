@@ -105,10 +105,10 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.tail = found.tail();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
-        pace.fileBegins(clock.monotonicNanos());
+        pace.fileBegins(clock.monotonicNanos(), tail == null ? 0 : tail.end());
         if (tail == null) {
             place.ends();
-            spares.request();
+            spares.request(0);
         } else {
             place.begins();
         }
@@ -252,7 +252,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             Path path = directory.resolve(FileNames.of(FileNames.LOG, header.firstZxid()));
             recovery.nameSegment(volume, path);
             LogSegment segment = new LogSegment(path, header, SegmentHeader.BYTES);
-            pace.fileBegins(clock.monotonicNanos());
+            pace.fileBegins(clock.monotonicNanos(), 0);
             return SegmentTail.ofNew(segment, spare);
         } catch (RuntimeException e) {
             volume.close();
@@ -271,7 +271,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         }
         rollWanted |= !current.isFilled();
         if (rollWanted || current.isHalfFull()) {
-            spares.request();
+            spares.request(pace.wantedBytes(clock.monotonicNanos(), current.end()));
         }
     }
 

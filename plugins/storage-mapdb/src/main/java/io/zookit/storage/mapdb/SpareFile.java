@@ -112,10 +112,10 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
      * deletes it if this run crashes. That is necessary because after a crash the file might no longer contain only
      * zeros.
      *
-     * @return the file, or {@code null} if there is none of this length
+     * @return the file, or {@code null} if there is none with a length in this range
      * @throws StorageException if the file cannot be opened or deleted
      */
-    static @Nullable SpareFile kept(DiskCalls disk, Path directory, String name, long bytes) {
+    static @Nullable SpareFile kept(DiskCalls disk, Path directory, String name, long bytesMin, long bytesMax) {
         Path path = UnfinishedFiles.of(directory.resolve(name));
         try {
             if (!disk.list(directory).contains(KEPT)) {
@@ -126,8 +126,10 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
             throw DiskFailure.of("rename", directory.resolve(KEPT), e);
         }
         DiskVolume volume = DiskVolume.open(disk, path, DiskCalls.Access.WRITE_BLOCKS);
-        SpareFile spare = new SpareFile(volume, DiskBlocks.roundUp(bytes), true);
-        if (volume.length() == spare.bytes()) {
+        SpareFile spare = new SpareFile(volume, DiskBlocks.roundUp(volume.length()), true);
+        if (volume.length() == spare.bytes()
+                && spare.bytes() >= bytesMin
+                && spare.bytes() <= DiskBlocks.roundUp(bytesMax)) {
             return spare;
         }
         spare.discard(disk);

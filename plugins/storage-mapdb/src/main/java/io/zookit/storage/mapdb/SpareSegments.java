@@ -7,14 +7,14 @@ import io.zookit.spi.storage.StorageException;
  * and it never has to wait for zero-filling.
  */
 interface SpareSegments extends AutoCloseable {
-    /** Requests that a file be zero-filled in advance. Never blocks or throws. */
-    void request();
+    /** Requests that a file be zero-filled in advance, of about the given size. Never blocks or throws. */
+    void request(long wantedBytes);
 
-    /** Returns whether a zero-filled file of the default size is available to {@link #take}. */
+    /** Returns whether a zero-filled file is available to {@link #take}. */
     boolean isReady();
 
     /**
-     * Returns a zero-filled file of the default size if one is available and large enough, otherwise an empty file.
+     * Returns a zero-filled file if one is available and large enough, otherwise an empty file.
      *
      * @param bytes the minimum capacity
      * @throws StorageException if the file cannot be created

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class BackgroundSpareSegmentsTest {
@@ -54,7 +56,7 @@ final class BackgroundSpareSegmentsTest {
     }
 
     private void requestAndAwait() {
-        spares.request();
+        spares.request(0);
         // The thread takes the monitor to deliver; nothing here depends on how long that takes.
         while (!spares.isReady()) {
             Thread.onSpinWait();
@@ -84,7 +86,7 @@ final class BackgroundSpareSegmentsTest {
             }
         };
         BackgroundSpareSegments paused = new BackgroundSpareSegments(disk, slow, DIRECTORY, 3L << 20, this::thread);
-        paused.request();
+        paused.request(0);
         while (threads.get(0).getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
@@ -99,14 +101,14 @@ final class BackgroundSpareSegmentsTest {
         AtomicBoolean hasThreads = new AtomicBoolean();
         BackgroundSpareSegments poor = new BackgroundSpareSegments(
                 disk, clock, DIRECTORY, BYTES, work -> hasThreads.get() ? thread(work) : new MissingThread());
-        poor.request();
+        poor.request(0);
         assertFalse(poor.isReady());
         poor.take(1).discard(disk);
         hasThreads.set(true);
-        poor.request();
+        poor.request(0);
         assertEquals(List.of(), threads, "the next try comes later");
         clock.forward(Duration.ofMinutes(1));
-        poor.request();
+        poor.request(0);
         assertEquals(1, threads.size());
         poor.close();
     }
@@ -122,7 +124,7 @@ final class BackgroundSpareSegmentsTest {
     @Test
     void aFileIsFilledAheadWhenItIsWishedFor() {
         requestAndAwait();
-        spares.request();
+        spares.request(0);
         takeAndDiscard(1, true, BYTES);
         assertFalse(spares.isReady());
         assertEquals(List.of(), disk.files());
@@ -172,7 +174,7 @@ final class BackgroundSpareSegmentsTest {
     void logContinuesWithEmptyFilesUntilItIsClosed() {
         requestAndAwait();
         spares.close();
-        spares.request();
+        spares.request(0);
         takeAndDiscard(1, false, BYTES);
     }
 
@@ -188,7 +190,7 @@ final class BackgroundSpareSegmentsTest {
     @Test
     void lowDiskSpaceShrinksFilesAndDisablesPreallocation() {
         disk.usableBytes(2 * BYTES - 1);
-        spares.request();
+        spares.request(0);
         takeAndDiscard(1, false, BYTES);
         disk.usableBytes(2 * DiskBlocks.BYTES);
         takeAndDiscard(1, false, DiskBlocks.BYTES);
@@ -202,22 +204,39 @@ final class BackgroundSpareSegmentsTest {
         TestClock clock = new TestClock(Instant.EPOCH);
         BackgroundSpareSegments retrying = new BackgroundSpareSegments(disk, clock, DIRECTORY, BYTES, this::thread);
         disk.failFrom(2);
-        retrying.request();
+        retrying.request(0);
         threads.get(0).join();
         disk.heal();
-        retrying.request();
+        retrying.request(0);
         clock.forward(Duration.ofSeconds(59));
-        retrying.request();
+        retrying.request(0);
         assertEquals(1, threads.size());
         clock.forward(Duration.ofSeconds(1));
-        retrying.request();
+        retrying.request(0);
         threads.get(1).join();
         assertTrue(retrying.isReady());
         retrying.take(1).discard(disk);
-        retrying.request();
+        retrying.request(0);
         assertEquals(3, threads.size(), "the last attempt was not in vain");
         threads.get(2).join();
         retrying.close();
         assertEquals(List.of(DIRECTORY.resolve(SpareFile.KEPT)), disk.files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4", "5, 5", "100, 6"})
+    void aFileHoldsTheWritesOfAMinuteWithinBounds(long writtenMegabytes, long expectedMegabytes) {
+        LogGrowthRate rate = new LogGrowthRate();
+        rate.fileBegins(0, BYTES);
+        try (BackgroundSpareSegments first = again(6 << 20)) {
+            first.request(rate.wantedBytes(TimeUnit.MINUTES.toNanos(1), BYTES + (writtenMegabytes << 20)));
+            while (!first.isReady()) {
+                Thread.onSpinWait();
+            }
+        }
+        try (BackgroundSpareSegments restarted = again(6 << 20)) {
+            assertFalse(restarted.take((expectedMegabytes << 20) + 1).isFilled());
+            assertEquals(expectedMegabytes << 20, restarted.take(1).filledBytes());
+        }
     }
 }

@@ -17,7 +17,7 @@ final class InlineSpares implements SpareSegments {
     }
 
     @Override
-    public void request() {}
+    public void request(long wantedBytes) {}
 
     @Override
     public boolean isReady() {
