@@ -5,7 +5,6 @@ import io.zookit.model.OpCode;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.monitoring.metrics.Counter;
 import io.zookit.node.RelayParts;
-import io.zookit.operation.CapacityError;
 import io.zookit.operation.ReadContext;
 import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;
@@ -15,7 +14,6 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.stage.reply.ReadExecutor;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
-import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.Xid;
@@ -128,8 +126,7 @@ final class MoveReplay {
         JuteWriter body = new JuteWriter(256);
         ErrorCode error;
         try {
-            Outcome outcome = CapacityError.atEphemeralLimit(executed.outcome(), write, reads.context(connection));
-            error = ResponseSequencer.writeResponse(connection, write, executed.txn(), outcome, body);
+            error = ResponseSequencer.writeResponse(connection, write, executed.txn(), executed.outcome(), body);
             // The old member may have failed before it audited the write. A repeated line is better than none.
             audit.decided(connection, connection.peer(), write.code(), write.body(), executed.outcome());
         } catch (RuntimeException mismatch) {

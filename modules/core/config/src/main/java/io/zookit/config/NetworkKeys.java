@@ -220,13 +220,13 @@ final class NetworkKeys {
                     "limits.watchesPerConnection",
                     number(0, Integer.MAX_VALUE, ""),
                     0,
-                    "The maximum number of watches per connection. Further ones fail with APIError (-100), or QuotaExceeded"
-                            + " (-125) for Zookit's client; 0 means no limit."),
+                    "The maximum number of watches per connection. Further ones fail with QuotaExceeded"
+                            + " (-125); 0 means no limit."),
             prefixed(
                     "limits.watchBytes",
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
-                    "The maximum memory for all watches. Further ones fail with APIError (-100), or QuotaExceeded (-125) for Zookit's client; -1"
+                    "The maximum memory for all watches. Further ones fail with QuotaExceeded (-125); -1"
                             + " means what the data leaves of the memory pool, and 0 no limit."),
             prefixed(
                     "limits.watchBytesPerConnection",
@@ -251,7 +251,7 @@ final class NetworkKeys {
                     number(0, Integer.MAX_VALUE, ""),
                     0,
                     "The maximum number of ephemeral znodes per session. Further ones fail with"
-                            + " APIError (-100), or QuotaExceeded (-125) for Zookit's client; 0 means no limit."),
+                            + " QuotaExceeded (-125); 0 means no limit."),
             prefixed(
                     "limits.unreadAnswerBytes",
                     number(0, Long.MAX_VALUE, "bytes"),

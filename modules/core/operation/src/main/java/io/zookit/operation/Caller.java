@@ -13,11 +13,6 @@ public interface Caller {
     /** Returns all identities of the client. */
     List<Id> identities();
 
-    /** Returns whether the connect request came from Zookit's client, which can decode every error code. */
-    default boolean isZookitClient() {
-        return false;
-    }
-
     /**
      * Sends a watch event to the client, ahead of any response that is written later.
      *

@@ -77,7 +77,7 @@ public record RequestLimits(
                 () -> "watch memory limit reached: session 0x" + Long.toHexString(caller.sessionId()) + " uses "
                         + watches.bytes(caller) + " bytes, all sessions use " + watches.bytes()
                         + "; refused a watch on a path of " + path.length() + " characters");
-        return CapacityError.ofLimit(caller);
+        return ErrorCode.QUOTA_EXCEEDED;
     }
 
     /**
@@ -104,7 +104,7 @@ public record RequestLimits(
                 Limit.WATCHES,
                 () -> "session 0x" + Long.toHexString(caller.sessionId()) + " has " + watchesPerConnection
                         + " watches; refused another");
-        return CapacityError.ofLimit(caller);
+        return ErrorCode.QUOTA_EXCEEDED;
     }
 
     /** Checks whether a session may own one more ephemeral znode. Returns OK or the error code. */

@@ -10,7 +10,6 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.server.RawClient.Frame;
-import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -154,9 +153,9 @@ class LimitsTest {
             client.create("/a", "", 0);
             assertEquals(0, client.getData("/a", true).error());
             assertEquals(ErrorCode.NO_NODE.code(), client.exists("/b", true).error());
-            assertEquals(REFUSED, client.exists("/c", true).error());
-            assertEquals(REFUSED, addWatch(client, "/c").error());
-            assertEquals(REFUSED, children(client, "/").error());
+            assertEquals(EXCEEDED, client.exists("/c", true).error());
+            assertEquals(EXCEEDED, addWatch(client, "/c").error());
+            assertEquals(EXCEEDED, children(client, "/").error());
             assertEquals(0, client.getData("/a", true).error(), "it has this one already");
             assertEquals(0, client.getData("/a", false).error());
             assertEquals(0, other.getData("/a", true).error());
@@ -180,10 +179,10 @@ class LimitsTest {
                 client.create(first, "", 0);
                 client.create(second, "", 0);
                 assertEquals(0, client.getData(first, true).error());
-                assertEquals(REFUSED, client.getData(second, true).error());
-                assertEquals(REFUSED, client.exists(second + "/absent", true).error());
-                assertEquals(REFUSED, children(client, second).error());
-                assertEquals(REFUSED, addWatch(client, second).error());
+                assertEquals(EXCEEDED, client.getData(second, true).error());
+                assertEquals(EXCEEDED, client.exists(second + "/absent", true).error());
+                assertEquals(EXCEEDED, children(client, second).error());
+                assertEquals(EXCEEDED, addWatch(client, second).error());
                 assertEquals(0, client.getData(first, true).error(), "the watch exists already");
                 assertEquals(0, client.getData(second, false).error());
                 client.setData(first, "x", -1);
@@ -278,7 +277,7 @@ class LimitsTest {
                 RawClient other = RawClient.open(server.address())) {
             assertEquals(0, client.create("/a", "", EPHEMERAL).error());
             assertEquals(0, client.create("/b", "", EPHEMERAL).error());
-            assertEquals(REFUSED, client.create("/c", "", EPHEMERAL).error());
+            assertEquals(EXCEEDED, client.create("/c", "", EPHEMERAL).error());
             assertEquals(0, client.create("/c", "", 0).error());
             assertEquals(0, other.create("/d", "", EPHEMERAL).error());
             client.call(OpCode.DELETE, writer -> {
@@ -286,35 +285,6 @@ class LimitsTest {
                 writer.writeInt(-1);
             });
             assertEquals(0, client.create("/e", "", EPHEMERAL).error());
-        }
-    }
-
-    @Test
-    void zookitsClientReceivesQuotaExceededAtTheWatchAndEphemeralLimits() {
-        try (TestServer server = TestServer.start(
-                        directory, "limits.ephemeralsPerSession", "1", "limits.watchesPerConnection", "1");
-                RawClient client = RawClient.connect(server.address())) {
-            client.handshake(ChangesRequest.ABILITY, 0, 10_000, 0, new byte[16]);
-            assertEquals(0, client.create("/a", "", EPHEMERAL).error());
-            assertEquals(EXCEEDED, client.create("/b", "", EPHEMERAL).error());
-            assertEquals(0, client.exists("/a", true).error());
-            assertEquals(EXCEEDED, client.exists("/b", true).error());
-        }
-    }
-
-    @Test
-    void aQuotaKeepsItsCodeBesideTheEphemeralLimit() {
-        try (TestServer server =
-                        TestServer.start(directory, "limits.ephemeralsPerSession", "1", "enforceQuota", "true");
-                RawClient client = RawClient.open(server.address())) {
-            client.create("/q", "", 0);
-            client.create("/zookeeper/quota/q", "", 0);
-            client.create(
-                    "/zookeeper/quota/q/zookeeper_limits", "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=1", 0);
-            client.create("/zookeeper/quota/q/zookeeper_stats", "count=0,bytes=0", 0);
-            assertEquals(EXCEEDED, client.create("/q/a", "", EPHEMERAL).error());
-            assertEquals(0, client.create("/a", "", EPHEMERAL).error());
-            assertEquals(REFUSED, client.create("/b", "", EPHEMERAL).error());
         }
     }
 
@@ -348,7 +318,7 @@ class LimitsTest {
             exchange(client, "/a", "/c");
             assertEquals(0, client.exists("/c", false).error());
             assertEquals(ErrorCode.NO_NODE.code(), client.exists("/a", false).error());
-            assertEquals(REFUSED, client.create("/d", "", EPHEMERAL).error(), "it owns as many as before");
+            assertEquals(EXCEEDED, client.create("/d", "", EPHEMERAL).error(), "it owns as many as before");
         }
     }
 

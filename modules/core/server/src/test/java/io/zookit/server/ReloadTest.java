@@ -124,8 +124,8 @@ class ReloadTest {
             client.create("/a", "", EPHEMERAL);
             client.exists("/a", true);
             reload("limits.watchesPerConnection=1", "limits.ephemeralsPerSession=1");
-            assertEquals(-100, client.create("/b", "", EPHEMERAL).error());
-            assertEquals(-100, client.exists("/", true).error());
+            assertEquals(-125, client.create("/b", "", EPHEMERAL).error());
+            assertEquals(-125, client.exists("/", true).error());
         }
     }
 

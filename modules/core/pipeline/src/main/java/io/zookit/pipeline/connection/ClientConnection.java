@@ -247,7 +247,7 @@ public final class ClientConnection implements Caller, CommandClient {
         }
     }
 
-    @Override
+    /** Returns whether the connect request came from Zookit's client. */
     public boolean isZookitClient() {
         return handshake != null && (handshake.protocolVersion() & ChangesRequest.ABILITY) != 0;
     }

@@ -235,10 +235,7 @@ public final class ResponseSequencer {
         if (!connection.isClosed()) {
             JuteWriter body =
                     replies.begin(connection, request.xid(), state.tree().lastZxid());
-            Outcome reported = outcome.failedWith(ErrorCode.QUOTA_EXCEEDED)
-                    ? CapacityError.atEphemeralLimit(outcome, request, reads.context(connection))
-                    : outcome;
-            replies.end(connection, writeResponse(connection, request, txn, reported, body));
+            replies.end(connection, writeResponse(connection, request, txn, outcome, body));
         }
         if (txn instanceof Txn.CloseSession) {
             replies.close(connection);
