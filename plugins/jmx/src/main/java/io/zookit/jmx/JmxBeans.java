@@ -73,12 +73,6 @@ final class JmxBeans implements MetricsExporter {
 
     private synchronized void pollUntilClosed(WatchedServer server) {
         try {
-            // Creating the MBean server would compete with the first election and the first sessions.
-            boolean started = false;
-            while (!closed && !started) {
-                started = !server.commands().isEmpty();
-                wait(START_MILLIS);
-            }
             while (!closed) {
                 poll(server);
                 wait(registered.isEmpty() ? START_MILLIS : REFRESH_MILLIS);
