@@ -388,6 +388,11 @@ add_daemon_options() {
   done
   # Before Java 25, a thread wakes 20 times per second to update some of the counters that jstat shows.
   [ "$JAVA_FEATURE_VERSION" -ge 25 ] || add_default_options -XX:PerfDataSamplingInterval=1000
+  # glibc keeps the memory that the JIT compiler has freed. Older updates of Java refuse the option that returns it.
+  local trims='^(17\.0\.(1[5-9]|[2-9][0-9])|21\.0\.([7-9]|[1-9][0-9]))'
+  if [[ "$OSTYPE" == linux-gnu* && ("$JAVA_FEATURE_VERSION" -ge 23 || "$JAVA_RELEASE" =~ $trims) ]]; then
+    add_default_options -XX:TrimNativeHeapInterval=30000
+  fi
 }
 
 # Adds options to java_command that let the heap start small and grow with the load. By default it starts at 1/64 of the machine's memory,

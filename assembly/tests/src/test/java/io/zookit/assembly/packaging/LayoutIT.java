@@ -135,6 +135,7 @@ class LayoutIT {
         options.addAll(tuningOptions("zkEnv.sh"));
         // Java 25 warns about this option, and zkServer.cmd does not know the version.
         options.remove("-XX:PerfDataSamplingInterval=1000");
+        options.remove("-XX:TrimNativeHeapInterval=30000");
         // zkServer.cmd does not start with a small heap.
         options.remove("-XX:MinHeapSize=8m");
         // zkEnv.sh takes this value from a variable.

@@ -101,7 +101,7 @@ public final class Main {
                 "zookit.myid",
                 config.mode() == Mode.QUORUM ? config.text("config.serverId").orElse("") : "");
         PluginSource plugins = PluginSource.read(pluginSource(invocation, properties));
-        DnsCacheTtl.lookUp();
+
         logging.await();
         ServerMemory.oversizeWarning()
                 .ifPresent(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
@@ -111,6 +111,7 @@ public final class Main {
     /** Initializes the parts of the JVM that need no configuration, while the main thread reads that and the plugins. */
     private static void prepareRuntime() {
         LoggerFactory.getILoggerFactory();
+        DnsCacheTtl.lookUp();
         new SecureRandom().nextInt();
         var unused = ServerMemory.oversizeWarning();
     }

@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
 /** Returns the heap that only the startup has needed to the operating system. */
@@ -24,7 +26,11 @@ final class StartupHeap {
             Runtime runtime = Runtime.getRuntime();
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             if (jvm != null) {
-                release(jvm, runtime.totalMemory() - runtime.freeMemory(), System::gc);
+                release(
+                        name -> jvm.getVMOption(name).getValue(),
+                        jvm::setVMOption,
+                        runtime.totalMemory() - runtime.freeMemory(),
+                        System::gc);
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -34,19 +40,20 @@ final class StartupHeap {
     }
 
     /** Collects only with the scripts' default options: a small initial heap, and a smaller minimum. {@code -Xms} makes both equal. */
-    static void release(HotSpotDiagnosticMXBean jvm, long usedBytes, Runnable collect) {
-        long initialBytes = Long.parseLong(jvm.getVMOption("InitialHeapSize").getValue());
+    static void release(
+            UnaryOperator<String> option, BiConsumer<String, String> setOption, long usedBytes, Runnable collect) {
+        long initialBytes = Long.parseLong(option.apply("InitialHeapSize"));
         if (usedBytes > BYTES_MAX
                 || initialBytes > BYTES_MAX
-                || Long.parseLong(jvm.getVMOption("MinHeapSize").getValue()) >= initialBytes) {
+                || Long.parseLong(option.apply("MinHeapSize")) >= initialBytes) {
             return;
         }
-        String minFree = jvm.getVMOption(MIN_FREE).getValue();
-        String maxFree = jvm.getVMOption(MAX_FREE).getValue();
-        jvm.setVMOption(MIN_FREE, FREE_PERCENT);
-        jvm.setVMOption(MAX_FREE, FREE_PERCENT);
+        String minFree = option.apply(MIN_FREE);
+        String maxFree = option.apply(MAX_FREE);
+        setOption.accept(MIN_FREE, FREE_PERCENT);
+        setOption.accept(MAX_FREE, FREE_PERCENT);
         collect.run();
-        jvm.setVMOption(MAX_FREE, maxFree);
-        jvm.setVMOption(MIN_FREE, minFree);
+        setOption.accept(MAX_FREE, maxFree);
+        setOption.accept(MIN_FREE, minFree);
     }
 }
