@@ -384,8 +384,11 @@ print_status() {
   [ ! -r "$directory/superuser" ] || credentials="$(< "$directory/superuser")"
   if [ -n "$credentials" ] && has_plugin console; then
     echo "log in to a console as ${credentials%%:*} with the password ${credentials#*:}"
+  elif [ ! -e "$directory/superuser" ] && has_plugin auth-digest && has_plugin auth-super; then
+    echo "these servers were created without a superuser, which most tools need; to get one, start with another --dir"
   fi
   echo "for zkCli.sh and zkTool.sh, run:"
+  [ -z "${ZK_CERT:-}${ZK_KEY:-}${ZK_CACERT:-}" ] || echo "  unset ZK_CERT ZK_KEY ZK_CACERT"
   echo "  export ZK_SERVER=$connect${credentials:+ ZK_AUTH=digest:$credentials}"
   echo "connect to $connect"
   return "$leads"

@@ -12,6 +12,8 @@ if not defined ZK_SERVER_HEAP set "ZK_SERVER_HEAP=1000"
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME:"=%\bin\java"
 set "ZOOLIBDIR=%ZOOKEEPER_PREFIX%\lib"
+rem The launchers come first, because a foreign jar may have classes of the same names.
+for %%j in ("%ZOOLIBDIR%\zookit-launchers-*.jar") do set "ZOOLAUNCHERS=%%~j"
 set "ZOOPLUGINDIR=%ZOOKEEPER_PREFIX%\plugins"
 set "ZOOLOGBACK=%ZOOCFGDIR%\logback.xml"
 if not exist "%ZOOLOGBACK%" set "ZOOLOGBACK=%ZOOKEEPER_PREFIX%\conf\logback.xml"

@@ -42,6 +42,8 @@ if [ -n "${config_anywhere:-}" ]; then
         exit 2
       fi
       ZOOCFGDIR="$2"
+      # Like the command's other options, it takes precedence over the environment.
+      unset ZK_SERVER
       shift
     else
       other_arguments+=("$1")
@@ -489,8 +491,10 @@ use_class_archive() {
 
 # The server runs from its module path, and uses the caller's CLASSPATH only for logging. The new CLASSPATH is for scripts that source this file
 # and then run one of ZooKeeper's main classes. It is not exported, so that it does not reach the server.
+# A foreign jar may have classes of the same names, so the own jars precede it.
+own_classpath="$ZOOCFGDIR:${foreign_path:+$module_path:}$ZOOLIBDIR/*"
 ZOO_LOGGING_CLASSPATH="${CLASSPATH:-}"
-ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#"$ZOOCFGDIR:$ZOOLIBDIR/*"}"
+ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#"$own_classpath"}"
 ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#:}"
 unset CLASSPATH
-CLASSPATH="$ZOOCFGDIR:$ZOOLIBDIR/*${ZOO_LOGGING_CLASSPATH:+:$ZOO_LOGGING_CLASSPATH}"
+CLASSPATH="$own_classpath${ZOO_LOGGING_CLASSPATH:+:$ZOO_LOGGING_CLASSPATH}"

@@ -23,7 +23,7 @@ if defined LARGE set "HEAP_OPTIONS=-XX:+UseG1GC -XX:MaxNewSize=96m -XX:MaxGCPaus
 rem Options that shorten startup and warm-up; zkEnv.sh explains them.
 set "TUNING_OPTIONS=@JIT_OPTIONS@ -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false -XX:MaxHeapFreeRatio=100"
 rem From the class path, the launcher selects the modules itself, so lib may contain other jars.
-"%JAVA%" %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" -cp "%ZOOLIBDIR%\*" org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
+"%JAVA%" %ZOOHEAP% %TUNING_OPTIONS% %HEAP_OPTIONS% "-Dzookeeper.log.dir=%ZOO_LOG_DIR%" "-Dzookit.log.rolling=ROLLINGFILE" "-Dlogback.configurationFile=%ZOOLOGBACK%" %SERVER_JVMFLAGS% %JVMFLAGS% "-Dzookit.plugins=%ZOOPLUGINDIR%" -cp "%ZOOLAUNCHERS%;%ZOOLIBDIR%\*" org.apache.zookeeper.server.quorum.QuorumPeerMain "%ZOOCFG%"
 exit /b %ERRORLEVEL%
 
 :unexpected

@@ -128,6 +128,7 @@ refuse_running_zookeeper() {
 
 # The file of a daemon's standard output, and the directories for it and the pid file. Only a start creates anything.
 prepare_directories() {
+  refuse_second_sample_directory
   if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
     require_initialised "data" "$ZOO_DATADIR"
     if [ -n "$ZOO_DATALOGDIR" ]; then
@@ -146,6 +147,19 @@ prepare_directories() {
   case "$ZOO_LOG_FILE" in
     */*) mkdir -p "$ZOO_LOG_DIR/${ZOO_LOG_FILE%/*}" || exit 1 ;;
   esac
+}
+
+# The sample's dataDir is relative, so a server that is started in another directory than before would serve an empty tree.
+refuse_second_sample_directory() {
+  local earlier
+  [ "$ZOO_DATADIR" = ./run/data ] && [ ! -e "$ZOO_DATADIR" ] && [ "${ZOOCFG%/*}" -ef "$ZOOKEEPER_PREFIX/conf" ] || return 0
+  for earlier in "$ZOOKEEPER_PREFIX" "$ZOOBINDIR"; do
+    if [ -d "$earlier/run/data" ]; then
+      [ "$verb" = start-foreground ] || echo "FAILED TO START"
+      echo "dataDir=./run/data does not exist here, but it does in $earlier. Start the server in that directory, or set an absolute dataDir." >&2
+      exit 1
+    fi
+  done
 }
 
 # A mistyped or unmounted directory shows as one without any storage in it.
@@ -453,6 +467,10 @@ stop() {
     done
     if [ ! -x "$above" ]; then
       echo "this user has no permission to search $above for $ZOOPIDFILE"
+      return 1
+    fi
+    if [ ! -r "$ZOOCFG" ] && [ -z "${pid_file_given:-}" ]; then
+      echo "FAILED TO STOP"
       return 1
     fi
     echo "no zookeeper to stop (could not find file $ZOOPIDFILE)"

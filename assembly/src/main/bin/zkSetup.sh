@@ -9,7 +9,7 @@
 # Once the ensemble is running:
 #
 #   protect            makes / and /zookeeper read-only for everyone but the superuser, if they are still open
-#   application NAME   runs protect, and issues a client certificate
+#   application NAME   issues a client certificate, after running protect if you have not
 #   member HOST        creates the directory of an additional member
 #
 # See docs/operate/secure-setup.md. Exit codes: 0 success, 1 failure, 2 invalid invocation.
@@ -69,14 +69,18 @@ server_line() {
 
 # Arguments: the server id, the host, all server lines.
 write_member() {
-  local home="$directory/server-$1" type=DNS etc=/etc/zookit var=/var/lib/zookit line
+  local home="$directory/server-$1" type=DNS etc=/etc/zookit var=/var/lib/zookit line other
   mkdir -p "$home"/{conf/tls,data/version-2,log/version-2}
   if [ -e "$ca/in-place" ]; then
     var="$(cd "$home" && pwd)" etc="$var/conf"
     ! LC_ALL=C grep -qE '[^ -~]|[\]' <<< "$var" || fail 2 "--in-place needs a path in ASCII without backslashes. Choose another --dir."
     printf 'ZOO_LOG_DIR=%q\n' "$var/logs" > "$home/conf/zookeeper-env.sh"
-  elif [ "$(grep -ciF "=$2:" <<< "$3")" -gt 1 ]; then
-    fail 2 "$2 would have two members. That needs an ensemble that was created with --in-place."
+  else
+    for other in "$directory"/server-*; do
+      if grep -qsiF "server.${other##*-}=$2:" "$other/conf/zoo.cfg"; then
+        fail 2 "$other is already for $2. Reuse it for a rebuilt host. Several members on one host need \"ensemble --in-place\"."
+      fi
+    done
   fi
   [[ "$2" == *[!0-9.]* ]] || type=IP
   issue "$home/conf/tls" "${2:0:64}" "$type:$2" serverAuth,clientAuth
@@ -136,7 +140,6 @@ END
 
 # Runs a command of zkCli.sh as the superuser.
 cli() (
-  [ -d "$ca" ] || fail 1 "$directory was not created by \"zkSetup.sh ensemble\". Specify that directory with --dir."
   # shellcheck source=/dev/null
   . "$directory/operator/env.sh" || exit
   "$bin/zkCli.sh" -timeout 10000 "$@" || fail 1 "This command needs the running ensemble at $ZK_SERVER."
@@ -152,11 +155,12 @@ protect() {
       echo "$path is now read-only for applications"
     fi
   done
+  touch "$ca/protected"
 }
 
 application() {
-  protect
   create_output "$directory/$1"
+  [ -e "$ca/protected" ] || protect
   issue_client "$1"
   echo "$output: for the application, whose identity is x509:CN=$1"
 }
@@ -189,6 +193,9 @@ done
 directory="${directory%/}"
 [[ "$directory" == [!-]* ]] || fail 2 "--dir needs a directory."
 ca="$directory/ca"
+case "${words[0]}" in
+  protect | application | member) [ -d "$ca" ] || fail 1 "$directory was not created by \"zkSetup.sh ensemble\". Specify that directory with --dir." ;;
+esac
 case "${words[0]}:${#words[@]}" in
   ensemble:1) fail 2 "Specify the host of each member." ;;
   ensemble:*) ensemble "${words[@]:1}" ;;

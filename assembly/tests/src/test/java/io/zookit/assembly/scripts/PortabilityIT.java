@@ -18,6 +18,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -141,6 +142,15 @@ class PortabilityIT {
     @Test
     @Tag("premerge")
     void foreignJarsStopNoProgram() throws Exception {
+        assertEquals("", run(". kit/bin/zkEnv.sh; echo $foreign_path").text());
+        Files.copy(
+                Path.of(ZooKeeper.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI()),
+                kit.lib().resolve("zookeeper.jar"));
+
         // Older versions of bundled libraries, one of which sorts last as text, and names that are invalid for a
         // module.
         for (String name :
@@ -148,15 +158,25 @@ class PortabilityIT {
             new JarOutputStream(Files.newOutputStream(kit.lib().resolve(name + ".jar")), new Manifest()).close();
         }
         for (String start : List.of(
-                "kit/bin/zkServer.sh start-foreground",
-                "$JAVA_HOME/bin/java -cp 'kit/lib/*' org.apache.zookeeper.server.quorum.QuorumPeerMain kit/conf/zoo.cfg")) {
-            try (Running server = Running.start(directory, Map.of(), List.of("bash", "-c", "exec " + start))) {
+                "exec kit/bin/zkServer.sh start-foreground",
+                ". kit/bin/zkEnv.sh; exec $JAVA -cp \"$CLASSPATH\" org.apache.zookeeper.server.quorum.QuorumPeerMain kit/conf/zoo.cfg")) {
+            try (Running server = Running.start(directory, Map.of(), List.of("bash", "-c", start))) {
                 server.awaitLine(Server.READY);
                 run("kit/bin/zkCli.sh ls /").expect(0);
             }
         }
         run("cd kit/bin; ./zkServer.sh version; ./zkTool.sh plugin list; ./zkGateway.sh --help; ./zkFolders.sh has-data a a")
                 .expect(0);
+    }
+
+    @Test
+    @Tag("premerge")
+    void theWrongDirectoryIsNotReportedAsSuccess() throws Exception {
+        run("kit/bin/zkServer.sh --config mistyped stop").expect(1, "FAILED TO STOP");
+        run("grep ^dataDir kit/conf/zoo_sample.cfg >> kit/conf/zoo.cfg; mkdir -p kit/run/data; kit/bin/zkServer.sh start")
+                .expect(1, "Start the server in that directory");
+        run("ZK_SERVER=127.0.0.1:" + Ports.free() + " kit/bin/zkTool.sh status --config kit/conf")
+                .expect(3, ":" + port);
     }
 
     private void startAndStopFromOtherDirectories() throws Exception {

@@ -88,7 +88,13 @@ class ReloadIT {
             set(file, "maxClientCnxns=8");
             set(file, "snapCount=1234");
             tool("reload", "--config", file.toString()).expect(1, "7 -> 8", "needs a restart: snapCount");
-            tool("reload", "--config", file.getParent().toString()).expect(2, "is a directory");
+            ToolRun.tool(
+                            directory,
+                            Map.of("ZOOCFG", file.getFileName().toString(), "ZK_SERVER", ensemble.connectString()),
+                            "reload",
+                            "--config",
+                            file.getParent().toString())
+                    .expect(1, "needs a restart: snapCount");
 
             set(file, "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
             set(file, "metricsProvider.httpPort=none");

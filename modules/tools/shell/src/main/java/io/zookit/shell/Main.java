@@ -156,12 +156,14 @@ public final class Main {
                 return exitCode;
             }
             out.println("Welcome to ZooKeeper!");
-            Charset charset = InputEncoding.of(properties, settings.terminal());
+            InputEncoding encoding = InputEncoding.of(properties, settings.terminal());
             if (!settings.terminal()) {
-                return lines(shell, in, charset, () -> {});
+                return lines(shell, in, encoding, () -> {});
             }
             shell.currentPath(ZnodePath.ROOT);
-            return hasLineEditing() ? InteractiveLoop.run(shell, charset) : runPlainLoop(shell, in, charset, out);
+            return hasLineEditing()
+                    ? InteractiveLoop.run(shell, encoding.charset())
+                    : runPlainLoop(shell, in, encoding, out);
         } catch (IllegalArgumentException wrongServers) {
             err.println(wrongServers.getMessage());
             return EXIT_FAILED;
@@ -193,17 +195,18 @@ public final class Main {
     }
 
     /** Runs the interactive loop without JLine, leaving line editing to the terminal. */
-    private static int runPlainLoop(Shell shell, InputStream in, Charset charset, PrintStream out) throws IOException {
+    private static int runPlainLoop(Shell shell, InputStream in, InputEncoding encoding, PrintStream out)
+            throws IOException {
         shell.onConfirmation(question -> {
             print(out, question + Shell.CONFIRM_PROMPT);
             try {
-                String answer = readLine(in, charset);
+                String answer = readLine(in, encoding);
                 return answer != null && answer.strip().equalsIgnoreCase("y");
             } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);
             }
         });
-        return lines(shell, in, charset, () -> print(out, shell.prompt().toString()));
+        return lines(shell, in, encoding, () -> print(out, shell.prompt().toString()));
     }
 
     private static void print(PrintStream out, String text) {
@@ -212,11 +215,11 @@ public final class Main {
     }
 
     /** @param before runs before each line is read */
-    private static int lines(Shell shell, InputStream in, Charset charset, Runnable before) throws IOException {
+    private static int lines(Shell shell, InputStream in, InputEncoding encoding, Runnable before) throws IOException {
         int exitCode = EXIT_DONE;
         while (!shell.isFinished()) {
             before.run();
-            String line = readLine(in, charset);
+            String line = readLine(in, encoding);
             if (line == null) {
                 return exitCode;
             }
@@ -229,7 +232,7 @@ public final class Main {
     }
 
     /** Reads one line without reading ahead, because a command may take the remaining input as data. */
-    private static @Nullable String readLine(InputStream in, Charset charset) throws IOException {
+    private static @Nullable String readLine(InputStream in, InputEncoding encoding) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         int next = in.read();
         if (next < 0) {
@@ -239,7 +242,7 @@ public final class Main {
             line.write(next);
             next = in.read();
         }
-        String text = line.toString(charset);
+        String text = encoding.decode(line.toByteArray());
         return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
     }
 
