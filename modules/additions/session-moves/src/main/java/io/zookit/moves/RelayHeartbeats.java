@@ -110,7 +110,9 @@ final class RelayHeartbeats implements TimedTask {
                 replies.disconnect(relay.connection, Closure.TRY_ANOTHER_SERVER, "the time to leave has passed");
             } else {
                 // Unread output already shows that this member is alive, and must not grow.
-                if (nowMillis >= relay.state.heartbeatMillis()
+                if ((nowMillis >= relay.state.heartbeatMillis()
+                                || relay.state.hasOldCursor(
+                                        nowMillis, server.state().tree().lastZxid()))
                         && relay.connection.transport().pendingBytes() == 0) {
                     beat(relay);
                 }
@@ -134,6 +136,8 @@ final class RelayHeartbeats implements TimedTask {
             }
             relay.state.unconfirmed(member.leases.isOverdue());
         }
+        relay.state.heartbeatSent(
+                server.clock().monotonicMillis(), server.state().tree().lastZxid());
         relay.notice(Kind.HEARTBEAT, cursor(relay), new byte[0]);
     }
 

@@ -1,6 +1,7 @@
 package io.zookit.moves;
 
 import io.zookit.model.Check;
+import io.zookit.model.Zxid;
 import io.zookit.operation.WatchReplay;
 import io.zookit.wire.RelayNotice;
 import java.util.Objects;
@@ -18,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Used only by the state thread, unless a method states otherwise.
  */
 final class RelayState {
+    /** A small part of even the shortest history. */
+    static final int CURSOR_AGE_MAX = 2_000;
+
+    static final int EARLY_INTERVAL_MILLIS = 250;
+
     /** The phases of the connection. */
     enum Phase {
         /** The connect request has no response yet. */
@@ -50,6 +56,8 @@ final class RelayState {
     private boolean identitiesPinned;
 
     private long heartbeatMillis = Long.MIN_VALUE;
+    private long lastBeatMillis;
+    private long lastBeatZxid;
     private long leaveMillis = Long.MAX_VALUE;
     private volatile @Nullable String invalidInput;
 
@@ -145,6 +153,19 @@ final class RelayState {
 
     long heartbeatMillis() {
         return heartbeatMillis;
+    }
+
+    void heartbeatSent(long nowMillis, long lastZxid) {
+        lastBeatMillis = nowMillis;
+        lastBeatZxid = lastZxid;
+    }
+
+    /** Returns whether a heartbeat is due early, so that heavy writes do not push an idle relay's cursor out of the members' history. */
+    boolean hasOldCursor(long nowMillis, long lastZxid) {
+        long age = Zxid.epoch(lastZxid) == Zxid.epoch(lastBeatZxid) ? lastZxid - lastBeatZxid : Zxid.counter(lastZxid);
+        return age >= CURSOR_AGE_MAX
+                && Math.floorDiv(nowMillis, EARLY_INTERVAL_MILLIS)
+                        > Math.floorDiv(lastBeatMillis, EARLY_INTERVAL_MILLIS);
     }
 
     void scheduleHeartbeat(long millis) {

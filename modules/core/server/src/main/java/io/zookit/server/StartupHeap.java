@@ -19,13 +19,13 @@ final class StartupHeap {
 
     private StartupHeap() {}
 
-    /** Waits until the startup's background work has ended, and then shrinks the heap once, unless data or load have made it grow. */
+    /** Waits until the startup's background work has ended, and then shrinks a G1 heap once, unless data or load have made it grow. */
     static void releaseLater() {
         try {
             Thread.sleep(DELAY_MILLIS);
             Runtime runtime = Runtime.getRuntime();
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            if (jvm != null) {
+            if (jvm != null && Boolean.parseBoolean(jvm.getVMOption("UseG1GC").getValue())) {
                 release(
                         name -> jvm.getVMOption(name).getValue(),
                         jvm::setVMOption,

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the first frame of each connection to a member: the client's connect request at first, and a conditional move afterward. */
 final class SessionHandshake {
-
     private final @Nullable ForwardedClient client;
 
     /** The client's request until the session is established, and then the request that resumes it. */
@@ -20,7 +19,6 @@ final class SessionHandshake {
     private int attempts;
 
     SessionHandshake(ConnectRequest first, @Nullable ForwardedClient client) {
-
         this.client = client;
         // Inside a RelayConnect, the bit requests renewal keys.
         this.request = new ConnectRequest(

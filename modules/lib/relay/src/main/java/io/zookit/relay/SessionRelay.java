@@ -215,6 +215,10 @@ public final class SessionRelay<M> {
                     || (notice.kind() == RelayNotice.Kind.HEARTBEAT && !notice.has(RelayNotice.UNCONFIRMED))) {
                 memberReceiving(now);
             } else if (notice.has(RelayNotice.UNCONFIRMED)) {
+                if (memberSlackMillis > 0 && unconfirmedMillis < lastLifeMillis) {
+                    // One rare heartbeat may have met a short pause of the leader, so the next one decides.
+                    silenceEndMillis = now + silenceMillis();
+                }
                 unconfirmedMillis = now;
             }
             if (search.is(Step.HANDSHAKING)
@@ -247,6 +251,10 @@ public final class SessionRelay<M> {
     public void memberReceiving(long now) {
         lastLifeMillis = now;
         silenceEndMillis = now + silenceMillis();
+        memberRecovered(now);
+    }
+
+    private void memberRecovered(long now) {
         if (!search.isActive() || !hasMember() || move().cause() != MoveCause.UNRESPONSIVE) {
             return;
         } else if (search.is(Step.HANDSHAKING)) {
@@ -623,10 +631,16 @@ public final class SessionRelay<M> {
         }
     }
 
-    /** Reports that the member is silent on other connections, so that a long heartbeat interval does not excuse its silence on this one. */
-    public void suspectMember() {
-        if (memberSlackMillis > 0) {
-            silenceEndMillis = Math.min(silenceEndMillis, lastLifeMillis + options.silenceMillis());
+    /** Reports that the member has fallen silent on all connections, or is back. A long heartbeat interval does not excuse that silence. */
+    public void sharedSilence(boolean silent, long now) {
+        long lifeMillis = lastLifeMillis;
+        if (memberSlackMillis == 0 || !hasMember()) {
+            return;
+        } else if (silent) {
+            silenceEndMillis = Math.min(silenceEndMillis, lifeMillis + options.silenceMillis());
+        } else if (now < lifeMillis + silenceMillis()) {
+            silenceEndMillis = lifeMillis + silenceMillis();
+            memberRecovered(now);
         }
     }
 

@@ -316,9 +316,9 @@ final class ClientHandler implements ByteReceiver {
                 && (now - inputMillis > timeoutMillis || gateway.memory().isLow());
     }
 
-    void suspect(MemberTable.Member member) {
+    void sharedSilence(MemberTable.Member member, boolean silent) {
         if (upstream != null) {
-            upstream.suspect(member);
+            upstream.sharedSilence(member, silent);
             scheduleTick();
         }
     }

@@ -145,9 +145,9 @@ final class Gateway implements ConnectionHandler {
         tickBy(Ticker.POLL);
     }
 
-    /** Makes all sessions leave a member that is silent on all connections. */
-    void suspect(MemberTable.Member member) {
-        transport.execute(() -> clients.forEach(client -> client.suspect(member)));
+    /** Makes all sessions leave a member that is silent on all connections, or stay when it is back. */
+    void sharedSilence(MemberTable.Member member, boolean silent) {
+        transport.execute(() -> clients.forEach(client -> client.sharedSilence(member, silent)));
     }
 
     /** Ensures that the timers run for a deadline. */

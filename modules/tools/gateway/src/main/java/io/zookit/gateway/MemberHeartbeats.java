@@ -1,7 +1,7 @@
 package io.zookit.gateway;
 
 /**
- * Chooses the heartbeat intervals of the connections to one member, so that their total rate hardly grows with their number. Some connections always
+ * Chooses the heartbeat intervals of the connections to one member, so that their total rate hardly grows with their number. Some connections
  * get the shortest interval, and detect a frozen member for all. The others need heartbeats only to advance their cursors, and for failures that
  * leave other connections working, as behind a load balancer.
  *
@@ -17,6 +17,7 @@ final class MemberHeartbeats {
     private static final int HEARTBEATS_PER_TIMEOUT_MIN = 10;
 
     private int connections;
+    private long added;
 
     /** The connections with the shortest interval. */
     private int frequent;
@@ -30,7 +31,10 @@ final class MemberHeartbeats {
     /** Adds a connection, and returns its interval as a multiple of the shortest one. */
     int add(int shortestMillis, int requestedTimeoutMillis) {
         int factorMax = Math.min(requestedTimeoutMillis, grantedMillis) / HEARTBEATS_PER_TIMEOUT_MIN / shortestMillis;
-        int factor = frequent < FREQUENT_MIN ? 1 : Math.max(1, Math.min(factorMax, 1 + connections / STEP_CONNECTIONS));
+        // Some later connections are frequent too, because the first ones may all end together.
+        int factor = (added++ % STEP_CONNECTIONS == 0 || frequent < FREQUENT_MIN)
+                ? 1
+                : Math.max(1, Math.min(factorMax, 1 + connections / STEP_CONNECTIONS));
         connections++;
         frequent += factor == 1 ? 1 : 0;
         return factor;
@@ -47,10 +51,12 @@ final class MemberHeartbeats {
         grantedMillis = timeoutMillis < requestedMillis ? timeoutMillis : Math.max(grantedMillis, timeoutMillis);
     }
 
-    /** Records that the member has sent something on any connection. */
-    void received(long now) {
+    /** Records that the member has sent something on any connection, and returns whether that ends a reported silence. */
+    boolean received(long now) {
+        boolean ends = silenceReported;
         receivedMillis = now;
         silenceReported = false;
+        return ends;
     }
 
     long receivedMillis() {

@@ -25,6 +25,7 @@ final class MemberLink implements ByteReceiver {
     private HandshakeQueue.@Nullable Entry handshake;
 
     private boolean started;
+    private volatile boolean cancelled;
 
     /** The result of {@link MemberHeartbeats#add}, or 0. */
     private int heartbeatFactor;
@@ -77,8 +78,19 @@ final class MemberLink implements ByteReceiver {
             handshake.started(sinceMillis);
             int cacheKey = sessionCacheKey(handshake.slot());
             // Creating an engine reads the key files.
-            gateway.tlsExecutor()
-                    .execute(() -> open(target, tls.engine(target.endpoint().host(), cacheKey)));
+            gateway.tlsExecutor().execute(() -> openSecure(target, tls, cacheKey));
+        }
+    }
+
+    /** Thread-safe. */
+    private void openSecure(MemberMonitor.Report target, SecureSockets tls, int cacheKey) {
+        try {
+            if (!cancelled) {
+                open(target, tls.engine(target.endpoint().host(), cacheKey));
+            }
+        } catch (RuntimeException failure) {
+            LOG.warn("Cannot start a TLS connection to {}", target.endpoint(), failure);
+            gateway.transport().execute(this::closed);
         }
     }
 
@@ -185,6 +197,7 @@ final class MemberLink implements ByteReceiver {
 
     /** @param flush whether pending output is still written */
     void close(boolean flush) {
+        cancelled = true;
         if (handshake != null) {
             handshake.end();
             handshake = null;

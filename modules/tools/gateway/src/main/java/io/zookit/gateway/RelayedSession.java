@@ -181,7 +181,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void fromMember(MemberLink from, ByteBuffer bytes) {
         long now = gateway.nowMillis();
-        from.member().heartbeats().received(now);
+        if (from.member().heartbeats().received(now)) {
+            gateway.sharedSilence(from.member(), false);
+        }
         long unansweredBytes = relay.requestBytes();
         while (from.isOpen() && bytes.hasRemaining()) {
             if (from == link && (streamedBytes > 0 || beginStreaming(bytes, now))) {
@@ -322,9 +324,9 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     }
 
     @Override
-    public void suspect(Member member) {
+    public void sharedSilence(Member member, boolean silent) {
         if (link != null && link.member() == member) {
-            relay.suspectMember();
+            relay.sharedSilence(silent, gateway.nowMillis());
         }
     }
 
@@ -421,7 +423,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (link().member()
                 .heartbeats()
                 .reportSilence(gateway.nowMillis() - usual.silenceMillis() + usual.heartbeatMillis())) {
-            gateway.suspect(link().member());
+            gateway.sharedSilence(link().member(), true);
         }
     }
 

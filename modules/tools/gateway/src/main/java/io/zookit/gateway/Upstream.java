@@ -43,8 +43,8 @@ interface Upstream {
         return false;
     }
 
-    /** Signals that a member is silent on all its connections. */
-    default void suspect(MemberTable.Member member) {}
+    /** Signals that a member has fallen silent on all its connections, or is back. */
+    default void sharedSilence(MemberTable.Member member, boolean silent) {}
 
     /** Signals that the client has disconnected. */
     default void clientClosed() {}

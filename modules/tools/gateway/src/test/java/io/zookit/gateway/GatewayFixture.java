@@ -123,7 +123,7 @@ final class GatewayFixture implements Transport {
             writer.writeLong(links.size());
             writer.writeBuffer(new byte[16]);
         }));
-        member.write(heartbeat());
+        member.write(heartbeat(0));
         member.xids.clear();
     }
 
@@ -134,7 +134,7 @@ final class GatewayFixture implements Transport {
             if (now % 250 == 0) {
                 List.copyOf(links).stream()
                         .filter(link -> !link.frozen && now % link.heartbeatMillis == 0)
-                        .forEach(link -> link.write(heartbeat()));
+                        .forEach(link -> link.write(heartbeat(0)));
             }
             if (now >= timerMillis) {
                 timerMillis = Long.MAX_VALUE;
@@ -169,9 +169,13 @@ final class GatewayFixture implements Transport {
                 .array();
     }
 
-    private static byte[] heartbeat() {
+    static byte[] heartbeat(int flags) {
         JuteWriter writer = new JuteWriter(64);
-        new RelayNotice(RelayNotice.Kind.HEARTBEAT, 0, RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS, new byte[0])
+        new RelayNotice(
+                        RelayNotice.Kind.HEARTBEAT,
+                        0,
+                        flags | RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS,
+                        new byte[0])
                 .write(writer);
         return writer.toByteArray();
     }
