@@ -75,8 +75,8 @@ pod_command() (
   ZOOBINDIR="$bin"
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   . "$bin/zkEnv.sh" >&2 < /dev/null
-  exec "$JAVA" -Xmx16m -XX:+UseSerialGC -Xint -XX:-UsePerfData -Xlog:disable -cp "$(printf '%s:' "$ZOOLIBDIR"/zookit-{launchers,wire}-*.jar)" \
-    io.zookit.launchers.PodMain "$@"
+  select_jars zookit-launchers zookit-wire
+  exec "$JAVA" -Xmx16m -XX:+UseSerialGC -Xint -XX:-UsePerfData -Xlog:disable -cp "$classpath" io.zookit.launchers.PodMain "$@"
 )
 
 is_enabled() {
@@ -157,14 +157,13 @@ write_configuration() {
   local place size algorithm digest
   size="$(size)"
   algorithm="$(ZOOCFGDIR="$ZOO_MEMBER_CONFIG" configured DigestAuthenticationProvider.digestAlg)"
-  digest="$(printf %s "super:$(< "$password_file")" | pod_command digest "${algorithm:-SHA1}")" ||
-    echo "Cannot compute the superuser's digest, so scaling and backups cannot log in. Set digestAlg to an algorithm of the JDK" >&2
+  digest="$(printf %s "super:$(< "$password_file")" | pod_command digest "${algorithm:-SHA1}")" || exit 2
   cat "$ZOO_MEMBER_CONFIG/zoo.cfg"
   echo
   echo "dataDir=$data"
   [ -z "${ZOO_DATA_LOG_DIR:-}" ] || echo "dataLogDir=$ZOO_DATA_LOG_DIR"
   echo "reconfigEnabled=true"
-  [ -z "$digest" ] || echo "DigestAuthenticationProvider.superDigest=$digest"
+  echo "DigestAuthenticationProvider.superDigest=$digest"
   for ((place = 0; place < size; place++)); do
     line "$place" participant
   done
@@ -311,14 +310,19 @@ is_for_clients_at() {
   [ "${stored#0.0.0.0:}" = "${2#0.0.0.0:}" ]
 }
 
-# How many members the StatefulSet is to have; nothing when that cannot be asked.
-wanted() {
+# Sets replicas to the StatefulSet's replica count, or to nothing if that is unknown. Only a changed response needs a JVM.
+read_replicas() {
   local host="${KUBERNETES_SERVICE_HOST:-}" scale
+  replicas=""
   [ -r "$account/token" ] || return 0
   case "$host" in *:*) host="[$host]" ;; esac
   scale="$(wget -q -T 5 -t 2 -O - --ca-certificate="$account/ca.crt" --header="Authorization: Bearer $(< "$account/token")" \
     "https://$host:$KUBERNETES_SERVICE_PORT/apis/apps/v1/namespaces/$(< "$account/namespace")/statefulsets/${name%-*}/scale")" || return 0
-  pod_command replicas <<< "$scale" || true
+  if [ "$scale" != "${parsed_scale:-}" ]; then
+    replicas="$(pod_command replicas <<< "$scale")" || return 0
+    parsed_scale="$scale" parsed_replicas="$replicas"
+  fi
+  replicas="${parsed_replicas:-}"
 }
 
 # Prints the highest ordinal of a pod that is a voter or an observer. Members outside the StatefulSet are ignored.
@@ -341,7 +345,7 @@ remove_departed_members() {
     if [ -z "$last" ] || [ "$last" = "$ordinal" ] || ready "$last"; then
       continue
     fi
-    if [ -r "$account/token" ]; then size="$(wanted)"; else size="$(cat "$ZOO_MEMBER_CONFIG/members" || true)"; fi
+    if [ -r "$account/token" ]; then read_replicas; size="$replicas"; else size="$(cat "$ZOO_MEMBER_CONFIG/members" || true)"; fi
     if [ -z "$size" ]; then
       [ -n "$warned" ] || echo "server $((first + last)) is not serving, and the replica count is 0 or cannot be read; it stays a member" >&2
       warned=yes
@@ -363,7 +367,8 @@ leave() {
     exec > /proc/1/fd/1 2>&1
   fi
   [ -n "$(mode)" ] || return 0
-  size="${ZOO_MEMBERS_WANTED:-$(wanted)}"
+  [ -n "${ZOO_MEMBERS_WANTED:-}" ] || read_replicas
+  size="${ZOO_MEMBERS_WANTED:-$replicas}"
   # With none left, or with the StatefulSet gone, all members end together: who leads does not matter then.
   if [ "${size:-0}" -le 1 ]; then
     return 0

@@ -7,7 +7,7 @@
 #
 # The stored file is named $BACKUP_PREFIX-TIME.zkb. Once it is complete, all but the newest $BACKUP_KEEP files of this form are deleted.
 # An ensemble that has lost its data must not displace its own backups. So an empty backup is named $BACKUP_PREFIX-empty.zkb and deletes nothing, and
-# no file is deleted whose zxid is above the new one's.
+# the last backup before a loss is copied to $BACKUP_PREFIX-TIME-kept.zkb, which never expires.
 set -eu
 export LC_ALL=C
 staged="${TMPDIR:-/tmp}/backup.zkb"
@@ -75,6 +75,7 @@ volume_put() {
 }
 volume_list() { ls "$target"; }
 volume_header() { head -c 24 "$target$1"; }
+volume_copy() { cp "$target$1" "$target$2" && sync "$target$2"; }
 volume_delete() { rm "$target$1"; }
 
 # rclone makes a file visible only when it is complete. By default it first tries to create the bucket, which most keys may not do. That step is kept
@@ -90,30 +91,34 @@ rclone_put() {
 }
 rclone_list() { rclone lsf --files-only "$target"; }
 rclone_header() { rclone cat --head 24 "$target$1"; }
+rclone_copy() { rclone copyto "$target$1" "$target$2"; }
 rclone_delete() { rclone deletefile "$target$1"; }
+
+# Arguments: the kind of destination, and the previous backup. Zxids fall only if data is lost.
+keep_if_lost() {
+  "${1}_header" "$2" > "$staged.header" || echo "Cannot read $target$2, so a loss of data would go unnoticed. Allow the job to read it" >&2
+  if [ -e "$staged.empty" ] || [ "$(zxid_of "$staged.header")" -gt "$(zxid_of "$staged")" ]; then
+    "${1}_copy" "$2" "${2%.zkb}-kept.zkb"
+    echo "The ensemble has lost the data of $2. Restore or delete its copy $target${2%.zkb}-kept.zkb" >&2
+    exit 1
+  fi
+}
 
 store() {
   case "$2" in
     *[:/]) target="$2" ;;
     *) target="$2/" ;;
   esac
-  if [ -e "$staged.empty" ]; then
-    "${1}_put" "$BACKUP_PREFIX-empty.zkb"
-    echo "Stored $target$BACKUP_PREFIX-empty.zkb. The ensemble is empty, so all other backups are kept"
-    return
-  fi
   name="$BACKUP_PREFIX-$(date -u +%Y%m%dT%H%M%SZ).zkb"
+  [ ! -e "$staged.empty" ] || name="$BACKUP_PREFIX-empty.zkb"
   "${1}_put" "$name"
   echo "Stored $target$name"
   files="$("${1}_list")"
   # The new backup is kept even if a wrong clock has given others a later time.
-  expired="$(printf '%s\n' "$files" | grep -Ex "$BACKUP_PREFIX-[0-9]{8}T[0-9]{6}Z\.zkb" | grep -Fvx "$name" | sort -r | tail -n "+$BACKUP_KEEP")"
+  older="$(printf '%s\n' "$files" | grep -Ex "$BACKUP_PREFIX-[0-9]{8}T[0-9]{6}Z\.zkb" | grep -Fvx "$name" | sort -r)"
+  [ -z "$older" ] || keep_if_lost "$1" "$(echo "$older" | head -n 1)"
+  expired="$(echo "$older" | tail -n "+$BACKUP_KEEP")"
   for file in $expired; do
-    "${1}_header" "$file" > "$staged.header"
-    if [ "$(zxid_of "$staged.header")" -gt "$(zxid_of "$staged")" ]; then
-      echo "Kept $target$file, because it is ahead of the ensemble. Restore it, or delete it" >&2
-      continue
-    fi
     "${1}_delete" "$file"
     echo "Deleted $target$file"
   done

@@ -1,5 +1,6 @@
 package io.zookit.assembly.packaging;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,9 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class ChartBackupIT {
     private static final String EXPIRED = "prod_zookit-20010101T000000Z.zkb";
-    private static final String AHEAD = "prod_zookit-20000101T000000Z.zkb";
-    private static final Set<String> KEPT =
-            Set.of(AHEAD, "prod_zookit-20020101T000000Z.zkb", "prod_zookit-2-20000101T000000Z.zkb", "notes.txt");
+    private static final String PREVIOUS = "prod_zookit-20020101T000000Z.zkb";
+    private static final String COPY = PREVIOUS.replace(".zkb", "-kept.zkb");
+    private static final Set<String> KEPT = Set.of(PREVIOUS, COPY, "prod_zookit-2-20000101T000000Z.zkb", "notes.txt");
 
     @TempDir
     Path directory = Path.of("");
@@ -69,17 +70,14 @@ class ChartBackupIT {
 
             pod.start();
             pod.awaitMode("Mode: standalone");
-            runJob(hosts, chart);
+            Files.writeString(backups.resolve(PREVIOUS), "good");
+            assertEquals(1, runJob(hosts, chart));
+            assertEquals("good", Files.readString(backups.resolve(COPY)));
             assertTrue(Files.exists(backups.resolve(EXPIRED)));
             Files.delete(backups.resolve("prod_zookit-empty.zkb"));
 
-            byte[] laterZxid = ByteBuffer.allocate(24)
-                    .put("ZKBACKUP".getBytes(StandardCharsets.US_ASCII))
-                    .putLong(16, 0x5_0000_0000L)
-                    .array();
-            Files.write(backups.resolve(AHEAD), laterZxid);
             pod.client("create", "/kept", "precious");
-            runJob(hosts, chart);
+            assertEquals(0, runJob(hosts, chart));
             TreeSet<String> names = new TreeSet<>();
             Distribution.list(backups)
                     .forEach(file -> names.add(file.getFileName().toString()));
@@ -91,6 +89,15 @@ class ChartBackupIT {
                 assertEquals(0, restore.exitCode(), restore::text);
             }
             assertTrue(pod.client("get", "/kept").contains("precious"));
+
+            byte[] laterZxid = ByteBuffer.allocate(24)
+                    .put("ZKBACKUP".getBytes(StandardCharsets.US_ASCII))
+                    .putLong(16, Long.MAX_VALUE)
+                    .array();
+            Files.delete(newest);
+            Files.write(backups.resolve(PREVIOUS), laterZxid);
+            assertEquals(1, runJob(hosts, chart));
+            assertArrayEquals(laterZxid, Files.readAllBytes(backups.resolve(COPY)));
         }
     }
 
@@ -127,11 +134,12 @@ class ChartBackupIT {
         }
     }
 
-    private void runJob(Hosts hosts, Chart chart) throws Exception {
-        for (String step : List.of("initContainers", "containers")) {
-            try (Running container = run(hosts, chart, step)) {
-                assertEquals(0, container.exitCode(), container::text);
-            }
+    private int runJob(Hosts hosts, Chart chart) throws Exception {
+        try (Running take = run(hosts, chart, "initContainers")) {
+            assertEquals(0, take.exitCode(), take::text);
+        }
+        try (Running store = run(hosts, chart, "containers")) {
+            return store.exitCode();
         }
     }
 

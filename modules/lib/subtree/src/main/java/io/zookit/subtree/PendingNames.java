@@ -27,10 +27,14 @@ public final class PendingNames {
     /** The unvisited children of one znode. An empty name stands for that znode itself. */
     private static final class Siblings {
         final Supplier<String> names;
+        /** Whether each name is freed when it is taken, rather than all with the last one. */
+        final boolean freesEach;
+
         int count;
         long bytes;
 
-        Siblings(Supplier<String> names, int count, long bytes) {
+        Siblings(Supplier<String> names, boolean freesEach, int count, long bytes) {
+            this.freesEach = freesEach;
             this.names = names;
             this.count = count;
             this.bytes = bytes;
@@ -52,13 +56,13 @@ public final class PendingNames {
         long bytes = children.stream()
                 .mapToLong(name -> (long) ENTRY_BYTES + name.length())
                 .sum();
-        pushLevel(parent, new Siblings(sorted::remove, sorted.size(), bytes));
+        pushLevel(parent, new Siblings(sorted::remove, true, sorted.size(), bytes));
     }
 
     /** Pushes the children in a response, in its order. They stay serialized, which takes less memory. */
     public void pushChildren(String parent, ResponseBytes response) {
         int count = response.readInt();
-        pushLevel(parent, new Siblings(response::readName, count, response.remaining()));
+        pushLevel(parent, new Siblings(response::readName, false, count, response.remaining()));
     }
 
     private void pushLevel(String parent, Siblings level) {
@@ -89,7 +93,7 @@ public final class PendingNames {
         Siblings level = levels.element();
         String parent = parents.peek();
         String name = level.names.get();
-        long released = level.bytes / level.count;
+        long released = (level.freesEach || level.count == 1) ? level.bytes / level.count : 0;
         nameBytes -= released;
         level.bytes -= released;
         level.count--;

@@ -20,7 +20,7 @@ public sealed interface Write {
     /** Creates a znode. */
     record Create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl, long ttlMillis)
             implements Write {
-        Create(String path, byte @Nullable [] data, List<Acl> acl) {
+        public Create(String path, byte @Nullable [] data, List<Acl> acl) {
             this(path, data, CreateMode.PERSISTENT, acl, 0);
         }
     }

@@ -12,6 +12,7 @@ import io.zookit.subtree.PendingNames;
 import io.zookit.subtree.Report;
 import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.SubtreeWriter;
+import io.zookit.subtree.Write;
 import io.zookit.subtree.WriteOptions;
 import io.zookit.subtree.ZnodeSession;
 import io.zookit.subtree.ZnodeTally;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,15 +75,13 @@ public final class Restore {
         }
 
         String place = connection.toServer(placement.place());
-        List<SavedZnode> missing =
-                RestoreTarget.run(connection, NOTHING_WRITTEN, session -> ancestors.missingAbove(place, session));
-        if (options.withAcls()
-                && !top.acl().equals(Acl.OPEN_UNSAFE)
-                && !withoutAcl(missing).isEmpty()) {
-            throw new BackupException("The ancestors " + withoutAcl(missing)
-                    + " do not exist, and the backup has no ACLs for them. If they were open, any client could replace "
-                    + place + ". Create them with the ACLs that they need, and retry. " + NOTHING_WRITTEN);
-        }
+        List<SavedZnode> missing = RestoreTarget.run(connection, NOTHING_WRITTEN, session -> {
+            List<SavedZnode> above = ancestors.missingAbove(place, session);
+            if (options.withAcls() && !above.isEmpty()) {
+                checkAncestors(above, top.at(place), session);
+            }
+            return above;
+        });
         if (!options.overwriting()) {
             List<String> refusal = RestoreTarget.run(
                             connection, NOTHING_WRITTEN, session -> new Run(file, options, placement, session)
@@ -103,6 +103,29 @@ public final class Restore {
         return RestoreTarget.run(connection, "The znodes written so far remain. " + REPEAT, session -> new Run(
                         file, options, placement, session)
                 .restore(summary, missing, lostMargins));
+    }
+
+    /** Refuses ancestors that would expose the subtree, or whose ACLs would keep this session from restoring it. */
+    private static void checkAncestors(List<SavedZnode> missing, SavedZnode top, ZnodeSession session) {
+        String remedy = "Create them with the ACLs that they need, and retry. " + NOTHING_WRITTEN;
+        if (!top.acl().equals(Acl.OPEN_UNSAFE) && !withoutAcl(missing).isEmpty()) {
+            throw new BackupException("The ancestors " + withoutAcl(missing)
+                    + " do not exist, and the backup has no ACLs for them. If they were open, any client could replace "
+                    + top.path() + ". " + remedy);
+        }
+        List<Write> trial = new ArrayList<>();
+        for (SavedZnode znode : missing) {
+            trial.add(new Write.Create(znode.path(), null, znode.acl().isEmpty() ? Acl.OPEN_UNSAFE : znode.acl()));
+        }
+        // The second creation always aborts the transaction.
+        trial.addAll(Collections.nCopies(2, new Write.Create(top.path(), null, Acl.OPEN_UNSAFE)));
+        ErrorCode error = session.execute(List.of(trial)).get(0);
+        if (error == ErrorCode.NO_AUTH || error == ErrorCode.INVALID_ACL) {
+            throw new BackupException(
+                    "The ancestors " + missing.stream().map(SavedZnode::path).toList()
+                            + " do not exist, and with their saved ACLs, this user cannot create " + top.path() + " ("
+                            + error + "). " + remedy);
+        }
     }
 
     private static List<String> withoutAcl(List<SavedZnode> ancestors) {

@@ -271,6 +271,19 @@ class ContinuityTest {
     }
 
     @Test
+    void ancestorsThatWouldDenyTheRestoreAreNotCreated() throws IOException {
+        BackupExport.write(
+                file,
+                0,
+                0,
+                List.of(znode("/a/config", 0, 0)),
+                Map.of("/a", List.of(new Acl(Permissions.READ, Id.ANYONE))));
+        BackupException refused = assertThrows(BackupException.class, () -> restore(DEFAULTS));
+        assertOne("cannot create /a/config", List.of(refused.getMessage()));
+        assertEquals(List.of("zookeeper"), znodes.children("/"));
+    }
+
+    @Test
     void aSubtreeThatTheBackupLacksIsRefused() throws IOException {
         write(Zxid.of(7, 99), znode("/app", 0, 0));
         BackupException refused =

@@ -114,7 +114,9 @@ public final class RestoreCommand extends ToolCommand {
         summary.warnings().forEach(warning -> line.getErr().println("warning: " + warning));
         if (!summary.marginsApplied()) {
             line.getErr()
-                    .println("If no application relies on these values, pass --epoch-margin 0 --version-margin 0.");
+                    .println(
+                            "If an application relies on these values, correct the cause and repeat with --overwrite."
+                                    + " Otherwise they need no action, and scripts can pass --epoch-margin 0 --version-margin 0.");
         }
         line.getErr().flush();
         return (summary.notes().isEmpty() && summary.marginsApplied()) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
