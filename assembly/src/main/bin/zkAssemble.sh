@@ -41,6 +41,14 @@ set --
 . "$ZOOBINDIR/zkEnv.sh"
 use_utf8
 
-exec "$JAVA" -XX:TieredStopAtLevel=1 -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
+# A plugin may need further modules of the JDK.
+user_flags=() java_command=("$JAVA")
+read_flags "${JVMFLAGS:-}"
+for flag in "${user_flags[@]}"; do
+  [[ "$flag" != --add-modules* && "$previous" != --add-modules ]] || java_command+=("$flag")
+  previous="$flag"
+done
+
+exec "${java_command[@]}" -XX:TieredStopAtLevel=1 -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
   --module-path "${module_path:-$ZOOLIBDIR}" --add-modules ALL-DEFAULT,io.zookit.tls,io.zookit.sasl --enable-native-access=io.zookit.kernel \
   -m io.zookit.cli/io.zookit.cli.assembly.Main --home "$ZOOKEEPER_PREFIX" --home-config "$ZOOCFGDIR" "${assembler_arguments[@]}"

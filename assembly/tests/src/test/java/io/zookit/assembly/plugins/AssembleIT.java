@@ -23,6 +23,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A user's own distribution, made from ours by a list. */
 @Tag("premerge")
@@ -250,6 +252,8 @@ class AssembleIT {
                 .expect(0, "auth-jwt is included, but not in use", "storage-encrypted is included, but not in use");
         assertEquals(
                 List.of("plugin.auth=world", "plugin.storage=files", "plugin.transport=selector"), selection("made"));
+        assertTrue(Files.readAllLines(directory.resolve("made/conf/zoo_production.cfg"))
+                .containsAll(selection("made")));
         assertTrue(Files.readString(directory.resolve("made/NOTICE")).contains("Connect2id"));
 
         Files.write(
@@ -271,6 +275,36 @@ class AssembleIT {
                                 Distribution.built().plugins() + "/storage-mapdb"))
                 .expect(0);
         assertEquals(List.of("plugin.auth=world", "plugin.transport=selector"), selection("second"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "storage-mapdb, server.1=127.0.0.1:1:2 server.2=127.0.0.1:3:4, plugin.consensus=zab (default): no such plugin",
+        "storage-memory storage-encrypted, tickTime=2000, plugin.storage=mapdb (default): no such plugin"
+    })
+    void anUnsafeSelectionIsNotImplied(String storages, String settings, String reason) throws Exception {
+        Path conf = directory.resolve("conf");
+        Server.writeConfiguration(conf, 2181, settings.split(" ", -1));
+        Files.writeString(
+                directory.resolve("my.list"),
+                ("transport-netty consensus-single auth-world session-buckets " + storages).replace(' ', '\n'));
+        List<String> command =
+                new ArrayList<>(List.of(Distribution.built().directory() + "/bin/zkAssemble.sh", "my.list", "made"));
+        if (storages.contains("encrypted")) {
+            command.add(Maven.optionalPlugin("storage-encrypted").toString());
+        }
+        try (Running run = Running.start(directory, Map.of("ZOOCFGDIR", conf.toString()), command)) {
+            assertRefused(run, reason);
+        }
+    }
+
+    @Test
+    void aPluginThatDoesNotLoadIsRefusedEvenIfItIsNotSelected() throws Exception {
+        Path broken = Files.createDirectory(directory.resolve("authorization-own"));
+        Files.writeString(broken.resolve("own.jar"), "truncated");
+        try (Running run = assemble(List.of("authorization-own"), "", broken)) {
+            assertRefused(run, "authorization-own does not load", "own.jar");
+        }
     }
 
     private List<String> selection(String distribution) throws Exception {

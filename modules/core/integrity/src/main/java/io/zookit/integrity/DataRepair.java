@@ -365,7 +365,7 @@ public final class DataRepair implements AutoCloseable {
     public DataState state() {
         CachedValues values = storage.values();
         if (!options.isMember() || values.isSynced()) {
-            return (atRisk || writesFindDamage || storage.cannotFreeSpace()) ? DataState.AT_RISK : DataState.OK;
+            return (atRisk || writesFindDamage || storage.purgesFindDamage()) ? DataState.AT_RISK : DataState.OK;
         }
         if (!values.cachedText(StoredValues.UNSYNCED).equals(StoredValues.DAMAGED)) {
             return DataState.COPYING;

@@ -3,14 +3,14 @@ package io.zookit.integrity;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Counts the failures of a storage to free the space of purged data. Thread-safe.
+ * Records whether damage keeps a storage from freeing the space of purged data. Thread-safe.
  *
- * @param failures the number of consecutive failures
+ * @param damaged set by such a failure, and cleared by the next success
  */
-record MonitoredInventory(StorageInventory inventory, AtomicInteger failures) implements StorageInventory {
+record MonitoredInventory(StorageInventory inventory, AtomicBoolean damaged) implements StorageInventory {
     @Override
     public List<Long> logFiles() {
         return inventory.logFiles();
@@ -35,9 +35,11 @@ record MonitoredInventory(StorageInventory inventory, AtomicInteger failures) im
     public void reclaimSpace() {
         try {
             inventory.reclaimSpace();
-            failures.set(0);
+            damaged.set(false);
         } catch (StorageException failure) {
-            failures.incrementAndGet();
+            if (failure.isDamage()) {
+                damaged.set(true);
+            }
             throw failure;
         }
     }

@@ -4,17 +4,14 @@ import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageInventory;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The storage that a server uses. It forwards to the plugin's storage, or to an {@link EmptyStorage} while the data is
  * damaged. Only {@link #log} stays valid after a replacement; fetch the other parts for each use. Thread-safe.
  */
 final class ReplaceableStorage implements ForwardingStorage {
-    /** Fewer failures may be temporary, for example while a backup has a file open. */
-    private static final int RECLAIM_FAILURES_MIN = 3;
-
-    private final AtomicInteger reclaimFailures = new AtomicInteger();
+    private final AtomicBoolean purgesFindDamage = new AtomicBoolean();
     private final TrackedLog log;
     private volatile ActiveData data;
 
@@ -30,7 +27,7 @@ final class ReplaceableStorage implements ForwardingStorage {
     void replace(ActiveData next) {
         data.position().close();
         data = next;
-        reclaimFailures.set(0);
+        purgesFindDamage.set(false);
         log.restarted();
     }
 
@@ -51,11 +48,11 @@ final class ReplaceableStorage implements ForwardingStorage {
 
     @Override
     public Optional<StorageInventory> inventory() {
-        return wrapped().inventory().map(files -> new MonitoredInventory(files, reclaimFailures));
+        return wrapped().inventory().map(files -> new MonitoredInventory(files, purgesFindDamage));
     }
 
-    /** Returns whether the storage keeps failing to free the space of purged data. */
-    boolean cannotFreeSpace() {
-        return reclaimFailures.get() >= RECLAIM_FAILURES_MIN;
+    /** Returns whether a purge has found the files of an engine damaged. They also hold the current data. */
+    boolean purgesFindDamage() {
+        return purgesFindDamage.get();
     }
 }

@@ -181,8 +181,8 @@ class DataRepairTest {
     }
 
     @Test
-    void theDataIsAtRiskWhileItsSpaceCannotBeFreed() {
-        files.corrupt("reclaim");
+    void theDataIsAtRiskWhileDamagePreventsFreeingSpace() {
+        files.failures.put("reclaim", new StorageException("busy", null));
         files.inventory = new StorageInventory() {
             @Override
             public List<Long> logFiles() {
@@ -209,10 +209,10 @@ class DataRepairTest {
         };
         try (DataRepair repair = site.open(STANDALONE)) {
             StorageInventory inventory = repair.storage().inventory().orElseThrow();
-            for (int attempt = 0; attempt < 3; attempt++) {
-                assertEquals(DataState.OK, repair.state());
-                assertThrows(CorruptStorageException.class, inventory::reclaimSpace);
-            }
+            assertThrows(StorageException.class, inventory::reclaimSpace);
+            assertEquals(DataState.OK, repair.state());
+            files.corrupt("reclaim");
+            assertThrows(CorruptStorageException.class, inventory::reclaimSpace);
             assertEquals(DataState.AT_RISK, repair.state());
             files.failures.clear();
             inventory.reclaimSpace();

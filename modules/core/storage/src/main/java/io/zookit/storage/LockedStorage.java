@@ -101,7 +101,7 @@ final class LockedStorage implements ForwardingStorage {
 
     private void verifyFiles() {
         if (hasLostFiles()) {
-            throw new StorageException(loss + " while the storage was open, so no write is durable", null);
+            throw new CorruptStorageException(loss + " while the storage was open, so no write is durable");
         }
     }
 
@@ -270,7 +270,7 @@ final class LockedStorage implements ForwardingStorage {
         IntactStore intact = intactStore;
         intactStore = null;
         try (intact) {
-            if (!engineFiles.isEmpty() && (loss != null || (isOnSameVolumes() && hasLostFiles()))) {
+            if (!engineFiles.isEmpty() && hasLostFiles()) {
                 rescue();
             }
             engineFiles = List.of();

@@ -60,10 +60,15 @@ class EngineFilesTest {
         }
     }
 
-    @Test
-    void theDataIsCopiedBeforeTheEngineCloses() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDataIsCopiedBeforeTheEngineCloses(boolean directoryIsReplaced) throws IOException {
         Storage storage = openAndWrite();
         Files.delete(directory.resolve("log/db"));
+        if (directoryIsReplaced) {
+            Files.move(directory.resolve("log"), directory.resolve("old"));
+            Files.createDirectory(directory.resolve("log"));
+        }
         storage.close();
         try (Storage rescued = copy.openFramed()) {
             records.assertIn(rescued.log());

@@ -56,6 +56,11 @@ final class FilesStorage extends StorageOnDisk {
     }
 
     @Override
+    public boolean syncsLog() {
+        return options.force();
+    }
+
+    @Override
     public Optional<StorageArchive> archive() {
         return Optional.of(archive);
     }

@@ -76,6 +76,11 @@ final class MapdbStorage extends StorageOnDisk {
     }
 
     @Override
+    public boolean syncsLog() {
+        return options.forceSync();
+    }
+
+    @Override
     public Optional<StorageArchive> archive() {
         return Optional.of(archive);
     }

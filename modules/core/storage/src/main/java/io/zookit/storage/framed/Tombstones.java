@@ -66,7 +66,9 @@ final class Tombstones {
             });
             hidden.add(name);
         } catch (StorageException unwritable) {
-            blocked = new StorageException(undeletable.getMessage() + "; " + unwritable.getMessage(), undeletable);
+            undeletable.addSuppressed(
+                    new StorageException("cannot hide the blob either: " + unwritable.getMessage(), null));
+            blocked = undeletable;
             throw undeletable;
         }
     }
@@ -91,7 +93,9 @@ final class Tombstones {
                 calls.run("delete " + name, () -> remove(name));
                 onDeleted.run();
             } catch (StorageException failure) {
-                remaining = failure;
+                if (remaining == null || failure.isDamage()) {
+                    remaining = failure;
+                }
             }
         }
         return Optional.ofNullable(remaining);

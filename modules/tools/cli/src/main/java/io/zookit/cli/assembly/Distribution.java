@@ -17,7 +17,8 @@ import java.util.Map;
  * @param directory an absolute path
  */
 record Distribution(Path directory) {
-    static final String SAMPLE = "zoo_sample.cfg";
+    private static final String SAMPLE = "zoo_sample.cfg";
+    private static final String PRODUCTION = "zoo_production.cfg";
 
     /** Whatever else an installation has, such as data and logs, is not copied. */
     private static final List<String> CONTENT = List.of(
@@ -25,7 +26,7 @@ record Distribution(Path directory) {
             "lib",
             "conf/logback.xml",
             "conf/" + SAMPLE,
-            "conf/zoo_production.cfg",
+            "conf/" + PRODUCTION,
             "docs",
             "deploy",
             "image",
@@ -50,6 +51,10 @@ record Distribution(Path directory) {
 
     Path sample() {
         return directory.resolve("conf").resolve(SAMPLE);
+    }
+
+    Path production() {
+        return sample().resolveSibling(PRODUCTION);
     }
 
     /** Returns the file that a server uses by default. */

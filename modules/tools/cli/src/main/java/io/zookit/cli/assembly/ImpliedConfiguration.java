@@ -8,6 +8,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.PluginDefaults;
 import io.zookit.config.Problem;
 import io.zookit.kernel.InstalledPlugin;
+import io.zookit.kernel.PackagingCheck;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
@@ -38,6 +39,15 @@ final class ImpliedConfiguration {
         plugins = PluginFiles.installedIn(pluginRoot);
     }
 
+    /** Refuses a directory without a usable plugin, which a server ignores unless the plugin is selected. */
+    void requireLoaded(Path directory, Path temporary) throws IOException {
+        if (plugins.stream().noneMatch(plugin -> Path.of(plugin.place()).endsWith(directory.getFileName()))) {
+            throw new InvalidAssemblyException(directory.getFileName() + " does not load:\n"
+                    + String.join(
+                            "\n", PackagingCheck.check(directory, Files.createTempDirectory(temporary, "check"))));
+        }
+    }
+
     /** Removes the lines that were added for another distribution. */
     static void removeFrom(Path file) throws IOException {
         Files.writeString(
@@ -61,7 +71,7 @@ final class ImpliedConfiguration {
             }
         }
         if (!lines.isEmpty()) {
-            Files.writeString(file, HEADING + String.join("\n", lines) + "\n", StandardOpenOption.APPEND);
+            Files.writeString(file, HEADING + String.join("\n", lines) + "\n\n", StandardOpenOption.APPEND);
         }
         return lines;
     }
@@ -84,13 +94,25 @@ final class ImpliedConfiguration {
                             && works(config, kind, id))
                     .forEach(selected::add);
         } else if (selected.isEmpty()) {
-            // A codec or a wrapper does not work on its own.
-            List<String> usable = listed.stream()
-                    .filter(id -> listed.size() == 1 || works(config, kind, id))
-                    .toList();
-            return usable.size() == 1 ? usable : List.of();
+            return replacement(config, kind, listed);
         }
         return selected;
+    }
+
+    /** Returns the one plugin that replaces an unlisted default, or none if the choice is ambiguous or unsafe. */
+    private List<String> replacement(Config config, PluginKind kind, List<String> listed) {
+        List<String> candidates = new ArrayList<>(listed);
+        if (kind == PluginKind.CONSENSUS) {
+            // The server lines choose between these. With single, each member of an ensemble would run on its own.
+            candidates.removeAll(List.of("single", "zab"));
+        } else if (kind == PluginKind.STORAGE && listed.size() > 1) {
+            candidates.removeAll(List.of("memory", "encrypted"));
+            if (candidates.size() > 1) {
+                // A third-party storage is preferred. Without its settings, or as a codec or wrapper, it does not work.
+                candidates.removeIf(id -> id.equals("files") || !works(config, kind, id));
+            }
+        }
+        return candidates.size() == 1 ? candidates : List.of();
     }
 
     /** Returns whether selecting a plugin causes no new error, such as a missing setting. */

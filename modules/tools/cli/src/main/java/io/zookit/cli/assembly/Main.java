@@ -112,7 +112,11 @@ public final class Main extends ToolCommand {
                     target + " is inside the configuration directory: specify another target");
         }
         result.copy(home, plugins, configDirectory());
-        configure(result, new ImpliedConfiguration(plugins));
+        ImpliedConfiguration implied = new ImpliedConfiguration(plugins);
+        for (String name : list.names()) {
+            implied.requireLoaded(plugins.resolve(name), staging.temporary());
+        }
+        configure(result, implied);
         // The check needs the tools.
         parts.delete(
                 list.omitted().stream().filter(part -> !part.equals("-tools")).toList(), result.directory());
@@ -126,9 +130,7 @@ public final class Main extends ToolCommand {
         }
         parts.delete(list.omitted(), result.directory());
         // The release's NOTICE also covers the optional plugins, which are unpacked into its directory.
-        if (projects == null || !listFile.endsWith("standard.list")) {
-            Notice.update(result.directory(), result.jars());
-        }
+        Notice.update(result.directory(), result.jars(), projects != null && listFile.endsWith("standard.list"));
         if (projects == null) {
             result.archive(programs);
         }
@@ -148,9 +150,9 @@ public final class Main extends ToolCommand {
 
     /** Leaves the files of {@code --config} unchanged. */
     private void configure(Distribution result, ImpliedConfiguration implied) throws IOException {
-        for (Path file : new TreeSet<>(List.of(result.sample(), result.configuration()))) {
+        for (Path file : new TreeSet<>(List.of(result.sample(), result.production(), result.configuration()))) {
             if (Files.exists(file) && (config == null || Files.notExists(config.resolve(file.getFileName())))) {
-                if (file.equals(result.sample())) {
+                if (!file.endsWith("zoo.cfg")) {
                     ImpliedConfiguration.removeFrom(file);
                 }
                 implied.addTo(file).forEach(line -> out().println("added to conf/" + file.getFileName() + ": " + line));

@@ -18,8 +18,12 @@ final class Notice {
 
     private Notice() {}
 
-    /** Removes the paragraphs of absent jars, and adds one for each jar that has none. */
-    static void update(Path distribution, List<Path> jars) throws IOException {
+    /**
+     * Removes the paragraphs of absent jars, and adds one for each jar that has none.
+     *
+     * @param withOptional whether to keep the paragraphs that name an optional plugin
+     */
+    static void update(Path distribution, List<Path> jars, boolean withOptional) throws IOException {
         Path file = distribution.resolve("NOTICE");
         if (!Files.exists(file)) {
             return;
@@ -32,7 +36,8 @@ final class Notice {
             if (heading.lookingAt()) {
                 PathMatcher names = file.getFileSystem()
                         .getPathMatcher("glob:{" + heading.group(1).replace(", ", ",") + "}");
-                if (jars.stream().map(Path::getFileName).noneMatch(names::matches)) {
+                boolean isKept = withOptional && PluginList.OPTIONAL.stream().anyMatch(paragraph::contains);
+                if (!isKept && jars.stream().map(Path::getFileName).noneMatch(names::matches)) {
                     continue;
                 }
                 unnamed.removeIf(jar -> names.matches(jar.getFileName()));
