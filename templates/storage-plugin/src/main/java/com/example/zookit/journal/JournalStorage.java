@@ -19,6 +19,9 @@ final class JournalStorage implements ByteStorage {
         data = dataDirectory;
         log = new FileBlobs(logDirectory);
         snapshots = new FileBlobs(dataDirectory);
+        // A killed process may have created, renamed or deleted a file without syncing its directory.
+        log.syncDirectory();
+        snapshots.syncDirectory();
     }
 
     @Override
