@@ -199,6 +199,8 @@ create() {
       echo "autopurge.snapRetainCount=3"
       echo "autopurge.purgeInterval=1"
       echo "4lw.commands.whitelist=srvr,stat,ruok,isro,mntr,conf"
+      # A custom distribution selects its plugins there.
+      grep -s '^plugin\.' "$bin/../conf/zoo_production.cfg"
       [ -z "$superuser" ] || echo "DigestAuthenticationProvider.superDigest=$superuser"
       if [ -n "$superuser" ] && has_plugin console; then
         echo "management.console.users=$superuser"

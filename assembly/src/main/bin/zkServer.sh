@@ -295,7 +295,7 @@ build_java_command() {
   inspect_user_flags
   add_default_heap "$ZOO_DEFAULT_HEAP"
   add_daemon_options
-  # The heap is not given back: what is given back has to be brought in again, page by page, while clients wait.
+  # After the startup, the heap does not shrink, because clients would wait for the page faults when it grows again.
   add_default_options -XX:MaxHeapFreeRatio=100
   add_heap_options
   if use_class_archive; then
