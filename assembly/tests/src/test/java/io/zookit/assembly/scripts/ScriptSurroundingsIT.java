@@ -102,7 +102,7 @@ class ScriptSurroundingsIT {
         Path link = Files.createSymbolicLink(
                 directory.resolve("zkAssemble.sh"), distribution.directory().resolve("bin/zkAssemble.sh"));
         String output = run(2, directory, Map.of(), List.of(link.toString()));
-        assertTrue(output.startsWith("Usage: "), output);
+        assertTrue(output.contains("Usage: zkAssemble.sh"), output);
     }
 
     /** Without this a directory for the log would end with a CR, and the number of the server would be none. */
