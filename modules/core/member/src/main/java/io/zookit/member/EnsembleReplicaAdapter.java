@@ -1,6 +1,7 @@
 package io.zookit.member;
 
 import io.zookit.member.peer.StatusAttributes;
+import io.zookit.model.Check;
 import io.zookit.persistence.SnapshotPreloader;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.setup.PipelineParts;
@@ -23,6 +24,7 @@ import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.TxnCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,6 +143,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     }
 
     private void received(long zxid, byte[] record) {
+        Check.state(TxnCodec.zxid(record) == zxid, "a record contains another zxid than its proposal");
         commit.logging(zxid);
         if (role != Role.LEADING) {
             long before = receivedBytes;

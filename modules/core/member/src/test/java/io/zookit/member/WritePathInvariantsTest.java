@@ -2,12 +2,14 @@ package io.zookit.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.Requests;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.stage.propose.ProposeStage;
+import io.zookit.pipeline.thread.StateThread;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.Role;
 import org.junit.jupiter.api.Test;
@@ -52,9 +54,23 @@ class WritePathInvariantsTest {
     }
 
     @Test
-    void aRecordCannotNameAnotherZxid() {
-        replica.log(1, record(7));
-        assertViolation("cannot propose zxid 0x7 after 0x0", fixture.core.tasks::drain);
+    void aRecordThatContainsAnotherZxidIsNotLogged() {
+        assertViolation("a record contains another zxid than its proposal", () -> replica.log(1, record(7)));
+        assertEquals(0, fixture.core.commit.loggedZxid());
+    }
+
+    @Test
+    void aViolationInACycleStopsTheServer() {
+        StateThread thread = fixture.core.stateThread;
+        thread.cycle(() -> {
+            fixture.forwarder.logged(7, record(7));
+            return false;
+        });
+
+        // The fixture throws the fatal errors that it receives.
+        AssertionError fatal = assertThrows(AssertionError.class, thread.executor()::runInline);
+        assertEquals("cannot queue zxid 0x7 after 0x0", fatal.getCause().getMessage());
+        assertTrue(thread.isStopped());
     }
 
     @Test

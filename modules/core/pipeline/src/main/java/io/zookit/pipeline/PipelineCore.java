@@ -255,7 +255,6 @@ public final class PipelineCore {
     }
 
     private void failed(String where, Throwable cause) {
-        log.discardTransactions();
         log.queue().end();
         parts.fatal().stop(where, cause);
     }

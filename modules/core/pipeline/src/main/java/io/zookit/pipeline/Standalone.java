@@ -1,5 +1,6 @@
 package io.zookit.pipeline;
 
+import io.zookit.model.Check;
 import io.zookit.operation.Extensions;
 import io.zookit.pipeline.cycle.ConsensusIntake;
 import io.zookit.pipeline.memory.monitor.DataBudget;
@@ -67,6 +68,9 @@ public final class Standalone implements Replication, Replica {
 
     @Override
     public void committed(long zxid) {
+        Check.state(
+                zxid <= core.log.syncedZxid() || zxid <= core.commit.committedZxid(),
+                "a transaction is committed before it is durable");
         core.commit.committed(zxid);
     }
 

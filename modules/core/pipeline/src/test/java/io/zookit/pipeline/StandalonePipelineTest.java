@@ -75,6 +75,13 @@ class StandalonePipelineTest {
     }
 
     @Test
+    void aCommitBeforeTheSyncIsAViolation() {
+        Standalone replica = new StandaloneFixture().standalone;
+        replica.log(1, new byte[32]);
+        assertThrows(IllegalStateException.class, () -> replica.committed(1));
+    }
+
+    @Test
     @Timeout(60)
     void opensASessionAndServesAWriteAReadAndAWatch() throws InterruptedException {
         Consensus consensus = new SingleConsensusProvider().create(new EmptyContext());

@@ -4,6 +4,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,11 @@ public final class TxnCodec {
             writer.writeInt(LoggedTxn.Digest.CURRENT_VERSION);
             writer.writeLong(digest);
         }
+    }
+
+    /** Returns the zxid of a serialized transaction, which follows the session id and the cxid. */
+    public static long zxid(byte[] record) {
+        return ByteBuffer.wrap(record).getLong(Long.BYTES + Integer.BYTES);
     }
 
     private static boolean hasNoBody(Txn txn) {

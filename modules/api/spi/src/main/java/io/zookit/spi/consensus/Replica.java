@@ -18,6 +18,7 @@ public interface Replica {
      *
      * @param zxid the zxid of the transaction
      * @param record the serialized transaction
+     * @throws IllegalStateException if the zxid does not directly follow the previous one
      */
     void log(long zxid, byte[] record);
 
@@ -32,6 +33,9 @@ public interface Replica {
     /**
      * Reports that every transaction up to {@code zxid} is committed. The replica applies them in order and responds to
      * their clients. Thread-safe.
+     *
+     * @throws IllegalStateException if the zxid is below an earlier commit or was not logged, or if a standalone server has not
+     *     reported it as durable
      */
     void committed(long zxid);
 }

@@ -70,7 +70,7 @@ public final class LogStage implements EventHandler<LogEvent> {
         rollRequested.set(true);
     }
 
-    /** Discards all transactions that are not appended yet, because the server is about to stop. Thread-safe. */
+    /** Discards all transactions that are not appended yet, because a storage operation has failed. Thread-safe. */
     public void discardTransactions() {
         discards = true;
     }

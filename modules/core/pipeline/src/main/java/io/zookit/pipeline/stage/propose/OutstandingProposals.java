@@ -190,7 +190,7 @@ public final class OutstandingProposals {
         long previous = proposed.isEmpty()
                 ? state.tree().lastZxid()
                 : proposed.getLast().header().zxid();
-        ZxidOrder.checkFollows("propose", write.header().zxid(), previous);
+        ZxidOrder.checkFollows("queue", write.header().zxid(), previous);
         lastZxid = write.header().zxid();
         proposed.add(write);
         write.recordBytes(recordBytes);
