@@ -36,7 +36,7 @@ final class SlowRequestRecorder {
         long nowMillis = server.clock().monotonicMillis();
         return Map.of(
                 "slowest_log_write_millis",
-                server.statistics().logHang().slowestMillis(nowMillis - LOG_WINDOW_MILLIS, nowMillis),
+                server.statistics().logStalls().slowestMillis(nowMillis - LOG_WINDOW_MILLIS, nowMillis),
                 "requests",
                 requests.entries().stream().map(this::row).toList());
     }
@@ -77,7 +77,7 @@ final class SlowRequestRecorder {
     private Phases phases(Request request, long readyMillis, long waitMillis, long executionMillis) {
         long commitMillis = request.needsLeader() ? Math.max(0, waitMillis - request.queuedMillis()) : 0;
         long diskMillis = server.statistics()
-                .logHang()
+                .logStalls()
                 .writingMillis(
                         readyMillis - commitMillis,
                         readyMillis,

@@ -166,7 +166,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     private void begin(CommandClient connection, FourLetterCommand command, MachineFacts found) {
 
         boolean serves = facts.serves() || facts.readsOnly();
-        Stream<String> text = serves || !command.needsLeader() ? command.answer(facts, found) : Stream.of(NOT_SERVING);
+        Stream<String> text = serves || !command.needsLeader() ? command.respond(facts, found) : Stream.of(NOT_SERVING);
         Response answer = new Response(connection, text.iterator(), clock.monotonicMillis());
         answer.send();
         if (!answer.pieces.hasNext() && answer.unreadBytes <= SHORT_BYTES_MAX) {

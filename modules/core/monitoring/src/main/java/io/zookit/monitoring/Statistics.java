@@ -28,7 +28,7 @@ public final class Statistics implements MetricRegistry.Source {
     private final Summary responseBytes = new Summary();
     private final Summary proposalBytes = new Summary();
     private final AtomicLong connectionChanges = new AtomicLong();
-    private final LogStallTimer logHang = new LogStallTimer();
+    private final LogStallTimer logStalls = new LogStallTimer();
     private long lastResponseBytes;
     private long lastProposalBytes;
 
@@ -48,7 +48,7 @@ public final class Statistics implements MetricRegistry.Source {
     }
 
     /** Records a sent response. */
-    public void countReply(int bytes) {
+    public void countResponse(int bytes) {
         sent.increment();
         lastResponseBytes = bytes;
         responseBytes.add(bytes);
@@ -109,8 +109,8 @@ public final class Statistics implements MetricRegistry.Source {
     }
 
     /** Returns the tracker of log stalls, which the log thread updates. */
-    public LogStallTimer logHang() {
-        return logHang;
+    public LogStallTimer logStalls() {
+        return logStalls;
     }
 
     public long received() {

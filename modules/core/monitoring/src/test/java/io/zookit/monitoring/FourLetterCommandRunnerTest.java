@@ -58,7 +58,7 @@ class FourLetterCommandRunnerTest {
             }
 
             @Override
-            public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+            public Stream<String> respond(ServerFacts facts, MachineFacts machine) {
                 return IntStream.range(0, PIECES).mapToObj(i -> "x".repeat(300 << 10));
             }
         });
@@ -97,7 +97,7 @@ class FourLetterCommandRunnerTest {
             }
 
             @Override
-            public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+            public Stream<String> respond(ServerFacts facts, MachineFacts machine) {
                 return Stream.of();
             }
         });

@@ -24,7 +24,7 @@ class StatisticsTest {
     private void countEverything() {
         statistics.countReceived();
         statistics.countConnected();
-        statistics.countReply(100);
+        statistics.countResponse(100);
         statistics.countEvent(30);
         statistics.countProposal(48);
         statistics.countProposal(36);

@@ -28,7 +28,7 @@ final class AddWatchOperation implements ReadOperation<AddWatchOperation.AddWatc
     }
 
     @Override
-    public ErrorCode respond(AddWatch request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(AddWatch request, ReadContext context, JuteWriter response) {
         String path = request.path();
         boolean known = request.mode() == PERSISTENT || request.mode() == PERSISTENT_RECURSIVE;
         if (path == null || !known) {
@@ -41,7 +41,7 @@ final class AddWatchOperation implements ReadOperation<AddWatchOperation.AddWatc
             return mayWatch;
         }
         context.watches().addPersistent(path, context.caller(), recursive);
-        reply.writeInt(ErrorCode.OK.code());
+        response.writeInt(ErrorCode.OK.code());
         return ErrorCode.OK;
     }
 }

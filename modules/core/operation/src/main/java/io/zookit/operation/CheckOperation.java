@@ -65,5 +65,5 @@ final class CheckOperation implements WriteOperation<CheckOperation.CheckVersion
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {}
+    public void writeResponse(Outcome outcome, JuteWriter response) {}
 }

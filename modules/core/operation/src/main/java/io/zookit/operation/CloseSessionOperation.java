@@ -68,5 +68,5 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {}
+    public void writeResponse(Outcome outcome, JuteWriter response) {}
 }

@@ -55,7 +55,7 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
     }
 
     @Override
-    public ErrorCode respond(Control request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(Control request, ReadContext context, JuteWriter response) {
         Znode config = context.find(ZnodePath.CONFIG);
         Caller caller = context.caller();
         MemberQuery query = request.query();
@@ -75,34 +75,35 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
             case ControlRequest.TRANSFER_LEADERSHIP -> member.transferLeadership(argument, caller);
             case ControlRequest.DRAIN ->
                 argument == 0 || argument == 1 ? member.drain(argument == 1, caller) : ErrorCode.BAD_ARGUMENTS;
-            case ControlRequest.RELOAD -> startReload(argument, caller, reply);
-            case ControlRequest.RELOAD_RESULT -> writeReport(argument, reply);
-            case ControlRequest.QUERY -> writeId(queries.start(argument, Objects.requireNonNull(query), caller), reply);
+            case ControlRequest.RELOAD -> startReload(argument, caller, response);
+            case ControlRequest.RELOAD_RESULT -> writeReport(argument, response);
+            case ControlRequest.QUERY ->
+                writeId(queries.start(argument, Objects.requireNonNull(query), caller), response);
             case ControlRequest.QUERY_RESULT -> {
-                reply.writeBuffer(queries.takeResult(argument, caller));
+                response.writeBuffer(queries.takeResult(argument, caller));
                 yield ErrorCode.OK;
             }
             default -> ErrorCode.UNIMPLEMENTED;
         };
     }
 
-    private ErrorCode startReload(long argument, Caller caller, JuteWriter reply) {
+    private ErrorCode startReload(long argument, Caller caller, JuteWriter response) {
         if (argument != 0 && argument != 1) {
             return ErrorCode.BAD_ARGUMENTS;
         }
-        return writeId(reloads.start(argument == 1, caller), reply);
+        return writeId(reloads.start(argument == 1, caller), response);
     }
 
-    private static ErrorCode writeId(OptionalLong id, JuteWriter reply) {
-        id.ifPresent(reply::writeLong);
+    private static ErrorCode writeId(OptionalLong id, JuteWriter response) {
+        id.ifPresent(response::writeLong);
         return id.isPresent() ? ErrorCode.OK : ErrorCode.THROTTLED_OP;
     }
 
-    private ErrorCode writeReport(long id, JuteWriter reply) {
+    private ErrorCode writeReport(long id, JuteWriter response) {
         ReloadReport report = reloads.report(id);
-        reply.writeBoolean(report != null);
+        response.writeBoolean(report != null);
         if (report != null) {
-            ReloadReportCodec.write(reply, report);
+            ReloadReportCodec.write(response, report);
         }
         return ErrorCode.OK;
     }

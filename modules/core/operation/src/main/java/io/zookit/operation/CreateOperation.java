@@ -228,10 +228,10 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {
-        reply.writeString(outcome.path());
+    public void writeResponse(Outcome outcome, JuteWriter response) {
+        response.writeString(outcome.path());
         if (code != OpCode.CREATE && outcome.stat() != null) {
-            reply.writeStat(outcome.stat());
+            response.writeStat(outcome.stat());
         }
     }
 }

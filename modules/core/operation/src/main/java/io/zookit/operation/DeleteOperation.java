@@ -69,5 +69,5 @@ final class DeleteOperation implements WriteOperation<DeleteOperation.Delete> {
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {}
+    public void writeResponse(Outcome outcome, JuteWriter response) {}
 }

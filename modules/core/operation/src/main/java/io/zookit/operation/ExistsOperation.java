@@ -21,7 +21,7 @@ final class ExistsOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter response) {
         String path = request.path();
         if (path == null) {
             return ErrorCode.MARSHALLING_ERROR;
@@ -40,7 +40,7 @@ final class ExistsOperation implements ReadOperation<PathRequest> {
         if (node == null) {
             return ErrorCode.NO_NODE;
         }
-        reply.writeStat(node.stat());
+        response.writeStat(node.stat());
         return ErrorCode.OK;
     }
 }

@@ -106,14 +106,14 @@ final class ExpandedMulti {
             List<Part<?>> parts,
             Txn.Multi txn,
             Outcome outcome,
-            JuteWriter reply,
+            JuteWriter response,
             BiConsumer<Outcome, JuteWriter> standard) {
         boolean rejected = txn.isRejected();
         boolean failed = false;
         int next = 0;
         for (Part<?> part : parts) {
             if (failed) {
-                MultiHeader.writeError(reply, ErrorCode.RUNTIME_INCONSISTENCY);
+                MultiHeader.writeError(response, ErrorCode.RUNTIME_INCONSISTENCY);
                 continue;
             }
             int start = next;
@@ -124,15 +124,15 @@ final class ExpandedMulti {
             failed = txn.parts().get(next) instanceof Txn.Rejected;
             next++;
             if (rejected) {
-                MultiHeader.writeError(reply, result.error());
+                MultiHeader.writeError(response, result.error());
             } else if (part.request() instanceof Write write) {
-                new MultiHeader(part.operation().number(), false, ErrorCode.OK.code()).write(reply);
-                write.respond(txn, outcome, start, next - 1, reply);
+                new MultiHeader(part.operation().number(), false, ErrorCode.OK.code()).write(response);
+                write.respond(txn, outcome, start, next - 1, response);
             } else {
-                standard.accept(result, reply);
+                standard.accept(result, response);
             }
         }
-        MultiHeader.END.write(reply);
+        MultiHeader.END.write(response);
     }
 
     private static boolean endsExpansion(Txn part) {

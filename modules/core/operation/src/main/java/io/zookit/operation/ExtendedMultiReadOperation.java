@@ -57,7 +57,7 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
 
         long measure(ReadContext context, ExtensionWork work);
 
-        ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter reply);
+        ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter response);
     }
 
     private record StandardPart(ReadOperation<PathRequest> operation, PathRequest request) implements Part {
@@ -74,8 +74,8 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
         }
 
         @Override
-        public ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter reply) {
-            return operation.respond(request, context, reply);
+        public ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter response) {
+            return operation.respond(request, context, response);
         }
     }
 
@@ -93,8 +93,8 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
         }
 
         @Override
-        public ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter reply) {
-            return operation.serve(request, context, work, reply);
+        public ErrorCode serve(ReadContext context, ExtensionWork work, JuteWriter response) {
+            return operation.serve(request, context, work, response);
         }
     }
 
@@ -132,25 +132,25 @@ final class ExtendedMultiReadOperation implements ReadOperation<ExtendedMultiRea
     }
 
     @Override
-    public ErrorCode respond(MultiRead request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(MultiRead request, ReadContext context, JuteWriter response) {
         responseBytes(request, context);
-        return request.size().withinLimit(context, work -> serve(request, context, work, reply));
+        return request.size().withinLimit(context, work -> serve(request, context, work, response));
     }
 
-    private static ErrorCode serve(MultiRead request, ReadContext context, ExtensionWork work, JuteWriter reply) {
+    private static ErrorCode serve(MultiRead request, ReadContext context, ExtensionWork work, JuteWriter response) {
         for (Part part : request.parts()) {
-            int start = reply.size();
-            new MultiHeader(part.resultType(), false, ErrorCode.OK.code()).write(reply);
-            ErrorCode error = part.serve(context, work, reply);
+            int start = response.size();
+            new MultiHeader(part.resultType(), false, ErrorCode.OK.code()).write(response);
+            ErrorCode error = part.serve(context, work, response);
             if (error == ErrorCode.MARSHALLING_ERROR) {
                 return error;
             }
             if (error != ErrorCode.OK) {
-                reply.truncate(start);
-                new MultiHeader(part.resultType(), false, error.code()).write(reply);
+                response.truncate(start);
+                new MultiHeader(part.resultType(), false, error.code()).write(response);
             }
         }
-        MultiHeader.END.write(reply);
+        MultiHeader.END.write(response);
         return ErrorCode.OK;
     }
 

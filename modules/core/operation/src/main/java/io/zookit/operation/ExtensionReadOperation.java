@@ -50,9 +50,9 @@ final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperati
     }
 
     @Override
-    public ErrorCode respond(Read request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(Read request, ReadContext context, JuteWriter response) {
         responseBytes(request, context);
-        return request.size().withinLimit(context, work -> serve(request, context, work, reply));
+        return request.size().withinLimit(context, work -> serve(request, context, work, response));
     }
 
     @Override
@@ -60,8 +60,9 @@ final class ExtensionReadOperation implements ReadOperation<ExtensionReadOperati
         return request.size().bytes(context, work -> measure(request, context, work));
     }
 
-    ErrorCode serve(Read request, ReadContext context, ExtensionWork work, JuteWriter reply) {
-        return calls.execute(() -> request.read().execute(new View(context, work, true), new ExtensionResponse(reply)));
+    ErrorCode serve(Read request, ReadContext context, ExtensionWork work, JuteWriter response) {
+        return calls.execute(
+                () -> request.read().execute(new View(context, work, true), new ExtensionResponse(response)));
     }
 
     /** Runs a read without side effects, and returns the size of its response. */

@@ -76,7 +76,7 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
         }
 
         /** Writes the response from the parts of the transaction that this write produced, up to an exclusive end. */
-        void respond(Txn.Multi txn, Outcome outcome, int start, int end, JuteWriter reply) {
+        void respond(Txn.Multi txn, Outcome outcome, int start, int end, JuteWriter response) {
             List<AppliedChange> changes = new ArrayList<>(end - start);
             for (int i = start; i < end; i++) {
                 Txn part = txn.parts().get(i);
@@ -90,7 +90,7 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
                         result.stat()));
             }
             operation.calls.execute(() -> {
-                write.respond(changes, new ExtensionResponse(reply));
+                write.respond(changes, new ExtensionResponse(response));
                 return ErrorCode.OK;
             });
         }
@@ -159,13 +159,13 @@ final class ExtensionWriteOperation implements WriteOperation<ExtensionWriteOper
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Outcome outcome, JuteWriter response) {
         throw new IllegalStateException("the response depends on the request");
     }
 
     @Override
-    public void writeResponse(Write request, Txn txn, Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Write request, Txn txn, Outcome outcome, JuteWriter response) {
         // The last part only marks the end of the changes.
-        request.respond((Txn.Multi) txn, outcome, 0, outcome.parts().size() - 1, reply);
+        request.respond((Txn.Multi) txn, outcome, 0, outcome.parts().size() - 1, response);
     }
 }

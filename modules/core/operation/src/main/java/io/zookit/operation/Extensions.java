@@ -102,7 +102,7 @@ public final class Extensions {
      * Handles a getData request for a path at which no znode exists. If the path is one that clients read to discover
      * an extension, writes the extension's announcement as the response and returns OK. Otherwise returns NO_NODE.
      */
-    ErrorCode announce(String path, Caller caller, JuteWriter reply) {
+    ErrorCode announce(String path, Caller caller, JuteWriter response) {
         Announcement announcement = announcements.get(path);
         if (announcement == null || !announced.getAsBoolean()) {
             return ErrorCode.NO_NODE;
@@ -110,8 +110,8 @@ public final class Extensions {
         if (announcement.extendsMultiRead()) {
             caller.useExtendedMultiRead();
         }
-        reply.writeBuffer(announcement.data());
-        reply.writeStat(new Stat(0, 0, 0, 0, 0, 0, 0, 0, announcement.data().length, 0, 0));
+        response.writeBuffer(announcement.data());
+        response.writeStat(new Stat(0, 0, 0, 0, 0, 0, 0, 0, announcement.data().length, 0, 0));
         return ErrorCode.OK;
     }
 }

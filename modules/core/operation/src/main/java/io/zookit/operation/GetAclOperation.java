@@ -26,7 +26,7 @@ final class GetAclOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter response) {
         String path = request.path();
         Znode node = context.find(path);
         if (path == null || node == null) {
@@ -37,8 +37,8 @@ final class GetAclOperation implements ReadOperation<PathRequest> {
             return ErrorCode.NO_AUTH;
         }
         boolean mayChange = context.check().has(path, node.acl(), Permissions.ADMIN, identities);
-        reply.writeAcls(mayChange ? node.acl() : masked(node.acl()));
-        reply.writeStat(node.stat());
+        response.writeAcls(mayChange ? node.acl() : masked(node.acl()));
+        response.writeStat(node.stat());
         return ErrorCode.OK;
     }
 

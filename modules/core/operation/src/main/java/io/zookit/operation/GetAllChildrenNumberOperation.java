@@ -20,7 +20,7 @@ final class GetAllChildrenNumberOperation implements ReadOperation<PathRequest> 
     }
 
     @Override
-    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter response) {
         String path = request.path();
         Znode node = context.find(path);
         ErrorCode mayRead = context.mayRead(path, node);
@@ -28,7 +28,7 @@ final class GetAllChildrenNumberOperation implements ReadOperation<PathRequest> 
             return mayRead;
         }
         // As in ZooKeeper, the empty path acts as the parent of the root, so the root is counted too.
-        reply.writeInt(
+        response.writeInt(
                 path.isEmpty()
                         ? context.znodes().descendantCount(ZnodePath.ROOT) + 1
                         : context.znodes().descendantCount(path));

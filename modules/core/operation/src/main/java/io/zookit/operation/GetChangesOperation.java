@@ -45,7 +45,7 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
     }
 
     @Override
-    public ErrorCode respond(ChangesSince request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(ChangesSince request, ReadContext context, JuteWriter response) {
         String path = request.path();
         if (path == null) {
             return ErrorCode.MARSHALLING_ERROR;
@@ -57,13 +57,13 @@ final class GetChangesOperation implements ReadOperation<GetChangesOperation.Cha
         if (upTo >= knownAfter) {
             upTo = Math.min(changes.tell(upTo, part::take), context.tree().lastZxid());
         }
-        reply.writeLong(knownAfter);
-        reply.writeLong(upTo);
-        reply.writeInt(part.matches.size());
+        response.writeLong(knownAfter);
+        response.writeLong(upTo);
+        response.writeInt(part.matches.size());
         for (RecentChanges.Change change : part.matches) {
-            reply.writeInt(typeOf(change.kind()).code());
-            reply.writeLong(change.zxid());
-            reply.writeString(change.path());
+            response.writeInt(typeOf(change.kind()).code());
+            response.writeLong(change.zxid());
+            response.writeString(change.path());
         }
         return ErrorCode.OK;
     }

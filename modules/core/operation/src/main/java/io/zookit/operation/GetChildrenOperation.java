@@ -35,7 +35,7 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter response) {
         String path = request.path();
         Znode node = context.find(path);
         ErrorCode mayRead = context.mayRead(path, node);
@@ -47,12 +47,12 @@ final class GetChildrenOperation implements ReadOperation<PathRequest> {
             return watched;
         }
         if (context.znodes() == context.tree()) {
-            reply.writeEncodedVector(node.childCount(), context.childLists().names(node));
+            response.writeEncodedVector(node.childCount(), context.childLists().names(node));
         } else {
-            reply.writeStrings(node.childNames());
+            response.writeStrings(node.childNames());
         }
         if (code == OpCode.GET_CHILDREN2) {
-            reply.writeStat(node.stat());
+            response.writeStat(node.stat());
         }
         return ErrorCode.OK;
     }

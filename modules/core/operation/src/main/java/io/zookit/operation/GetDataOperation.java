@@ -28,25 +28,25 @@ final class GetDataOperation implements ReadOperation<PathRequest> {
     }
 
     @Override
-    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter response) {
         String path = request.path();
         Znode node = context.find(path);
         ErrorCode mayRead = context.mayRead(path, node);
         if (path == null || node == null || mayRead != ErrorCode.OK) {
-            return path != null && node == null ? extensions.announce(path, context.caller(), reply) : mayRead;
+            return path != null && node == null ? extensions.announce(path, context.caller(), response) : mayRead;
         }
         ErrorCode watched = context.watch(request.watch(), path, WatcherType.DATA);
         if (watched != ErrorCode.OK) {
             return watched;
         }
         if (node.dataLength() < 0) {
-            reply.writeBuffer(null);
+            response.writeBuffer(null);
         } else if (node.isContentUnchanging()) {
-            reply.writeUnchanging(node.content(), node.dataOffset(), node.dataLength());
+            response.writeUnchanging(node.content(), node.dataOffset(), node.dataLength());
         } else {
-            reply.writeBuffer(node.content(), node.dataOffset(), node.dataLength());
+            response.writeBuffer(node.content(), node.dataOffset(), node.dataLength());
         }
-        reply.writeStat(node.stat());
+        response.writeStat(node.stat());
         return ErrorCode.OK;
     }
 

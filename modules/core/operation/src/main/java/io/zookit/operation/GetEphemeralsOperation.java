@@ -23,7 +23,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
     }
 
     @Override
-    public ErrorCode respond(NameRequest request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(NameRequest request, ReadContext context, JuteWriter response) {
         String requested = request.path();
         // A prefix that is empty or the root after trimming matches everything. Any other prefix is used untrimmed.
         String prefix = requested == null || isBlankOrRoot(requested.trim()) ? "" : requested;
@@ -33,7 +33,7 @@ final class GetEphemeralsOperation implements ReadOperation<NameRequest> {
                 found.add(path);
             }
         }
-        reply.writeStrings(found);
+        response.writeStrings(found);
         return ErrorCode.OK;
     }
 

@@ -27,9 +27,9 @@ record MultiHeader(int type, boolean done, int error) {
     }
 
     /** Writes the header and body of a failed part. */
-    static void writeError(JuteWriter reply, ErrorCode error) {
-        new MultiHeader(OpCode.ERROR.code(), false, error.code()).write(reply);
-        reply.writeInt(error.code());
+    static void writeError(JuteWriter response, ErrorCode error) {
+        new MultiHeader(OpCode.ERROR.code(), false, error.code()).write(response);
+        response.writeInt(error.code());
     }
 
     void write(JuteWriter writer) {

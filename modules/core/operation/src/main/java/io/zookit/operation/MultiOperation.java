@@ -210,7 +210,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
     }
 
     private Refusal refusal(Multi request, ErrorCode reason, Predicate<Part<?>> refused) {
-        return Refusal.inBody(code(), reply -> {
+        return Refusal.inBody(code(), response -> {
             ErrorCode error = ErrorCode.OK;
             for (Part<?> part : request.parts()) {
                 if (error != ErrorCode.OK) {
@@ -218,32 +218,32 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
                 } else if (refused.test(part)) {
                     error = reason;
                 }
-                MultiHeader.writeError(reply, error);
+                MultiHeader.writeError(response, error);
             }
-            MultiHeader.END.write(reply);
+            MultiHeader.END.write(response);
         });
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Outcome outcome, JuteWriter response) {
         for (Outcome part : outcome.parts()) {
-            writePart(part, reply);
+            writePart(part, response);
         }
-        MultiHeader.END.write(reply);
+        MultiHeader.END.write(response);
     }
 
     @Override
-    public void writeResponse(Multi request, Txn txn, Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Multi request, Txn txn, Outcome outcome, JuteWriter response) {
         if (request.usesExtension() && txn instanceof Txn.Multi multi) {
-            ExpandedMulti.writeResponse(request.parts(), multi, outcome, reply, this::writePart);
+            ExpandedMulti.writeResponse(request.parts(), multi, outcome, response, this::writePart);
         } else {
-            writeResponse(outcome, reply);
+            writeResponse(outcome, response);
         }
     }
 
-    private void writePart(Outcome part, JuteWriter reply) {
+    private void writePart(Outcome part, JuteWriter response) {
         if (part.type() == OpCode.ERROR) {
-            MultiHeader.writeError(reply, part.error());
+            MultiHeader.writeError(response, part.error());
             return;
         }
         OpCode resultType =
@@ -251,10 +251,10 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
                     case CREATE2, CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE2;
                     default -> part.type();
                 };
-        MultiHeader.result(resultType).write(reply);
+        MultiHeader.result(resultType).write(response);
         WriteOperation<?> operation = parts.get(part.type());
         if (operation != null) {
-            operation.writeResponse(part, reply);
+            operation.writeResponse(part, response);
         }
     }
 }

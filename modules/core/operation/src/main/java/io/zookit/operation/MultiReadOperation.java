@@ -54,20 +54,20 @@ final class MultiReadOperation implements ReadOperation<MultiReadOperation.Multi
     }
 
     @Override
-    public ErrorCode respond(MultiRead request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(MultiRead request, ReadContext context, JuteWriter response) {
         for (Part part : request.parts()) {
-            int start = reply.size();
-            MultiHeader.result(part.operation().code()).write(reply);
-            ErrorCode error = part.operation().respond(part.request(), context, reply);
+            int start = response.size();
+            MultiHeader.result(part.operation().code()).write(response);
+            ErrorCode error = part.operation().respond(part.request(), context, response);
             if (error == ErrorCode.MARSHALLING_ERROR) {
                 return error;
             }
             if (error != ErrorCode.OK) {
-                reply.truncate(start);
-                MultiHeader.writeError(reply, error);
+                response.truncate(start);
+                MultiHeader.writeError(response, error);
             }
         }
-        MultiHeader.END.write(reply);
+        MultiHeader.END.write(response);
         return ErrorCode.OK;
     }
 

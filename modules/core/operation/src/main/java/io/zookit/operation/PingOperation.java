@@ -18,7 +18,7 @@ final class PingOperation implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter response) {
         return ErrorCode.OK;
     }
 }

@@ -13,10 +13,10 @@ public non-sealed interface ReadOperation<R extends RequestBody> extends Operati
     /**
      * Serves a request. Runs on the state thread, after all earlier writes of the same session have been applied.
      *
-     * @param reply receives the response body, which is discarded unless the result is OK
+     * @param response receives the response body, which is discarded unless the result is OK
      * @return OK or the error code
      */
-    ErrorCode respond(R request, ReadContext context, JuteWriter reply);
+    ErrorCode respond(R request, ReadContext context, JuteWriter response);
 
     /** Returns whether the operation can be served only by a standalone server or by an ensemble that has a leader. */
     default boolean needsLeader() {

@@ -42,8 +42,8 @@ public final class ReadRequest<B extends RequestBody> extends Request {
     }
 
     /** Serves the request with {@link ReadOperation#respond}. */
-    public ErrorCode respond(ReadContext context, JuteWriter reply) {
-        return body == null ? ErrorCode.MARSHALLING_ERROR : operation.respond(body, context, reply);
+    public ErrorCode respond(ReadContext context, JuteWriter response) {
+        return body == null ? ErrorCode.MARSHALLING_ERROR : operation.respond(body, context, response);
     }
 
     /** Returns the approximate size that the response would have now, or 0 if it is always small. */

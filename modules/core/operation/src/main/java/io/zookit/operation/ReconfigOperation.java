@@ -64,14 +64,14 @@ final class ReconfigOperation implements WriteOperation<ReconfigOperation.Reconf
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {
-        throw new IllegalStateException("the reply to a reconfiguration repeats what was written");
+    public void writeResponse(Outcome outcome, JuteWriter response) {
+        throw new IllegalStateException("the response to a reconfiguration repeats what was written");
     }
 
     /** Writes the same response as a getData of the config znode. */
     @Override
-    public void writeResponse(Txn txn, Outcome outcome, JuteWriter reply) {
-        reply.writeBuffer(((Txn.SetData) txn).data());
-        reply.writeStat(Objects.requireNonNull(outcome.stat(), "a znode that was written has a stat"));
+    public void writeResponse(Txn txn, Outcome outcome, JuteWriter response) {
+        response.writeBuffer(((Txn.SetData) txn).data());
+        response.writeStat(Objects.requireNonNull(outcome.stat(), "a znode that was written has a stat"));
     }
 }

@@ -23,7 +23,7 @@ public final class Refusal implements ReadOperation<RequestBody> {
      * @param error the reason for the refusal
      */
     public Refusal(OpCode code, ErrorCode error) {
-        this(code, error, reply -> {}, false);
+        this(code, error, response -> {}, false);
     }
 
     private Refusal(OpCode code, ErrorCode error, Consumer<JuteWriter> body, boolean closes) {
@@ -64,8 +64,8 @@ public final class Refusal implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
-        body.accept(reply);
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter response) {
+        body.accept(response);
         return error;
     }
 }

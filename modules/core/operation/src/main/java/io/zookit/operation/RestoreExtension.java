@@ -227,8 +227,8 @@ final class RestoreExtension {
         }
 
         @Override
-        public void writeResponse(Outcome outcome, JuteWriter reply) {
-            standard.writeResponse(outcome, reply);
+        public void writeResponse(Outcome outcome, JuteWriter response) {
+            standard.writeResponse(outcome, response);
         }
     }
 
@@ -245,19 +245,19 @@ final class RestoreExtension {
         }
 
         @Override
-        public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter reply) {
+        public ErrorCode respond(PathRequest request, ReadContext context, JuteWriter response) {
             Znode node = context.find(request.path());
             ErrorCode mayRead = context.mayRead(request.path(), node);
             if (node == null || mayRead != ErrorCode.OK) {
                 return mayRead;
             }
             if (node.dataLength() < 0) {
-                reply.writeBuffer(null);
+                response.writeBuffer(null);
             } else {
-                reply.writeBuffer(node.content(), node.dataOffset(), node.dataLength());
+                response.writeBuffer(node.content(), node.dataOffset(), node.dataLength());
             }
             Stat stat = node.stat();
-            reply.writeStat(new Stat(
+            response.writeStat(new Stat(
                     stat.czxid(),
                     stat.mzxid(),
                     stat.ctime(),

@@ -28,8 +28,8 @@ final class SaslOperation implements ReadOperation<SaslToken> {
     }
 
     @Override
-    public ErrorCode respond(SaslToken request, ReadContext context, JuteWriter reply) {
-        reply.writeBuffer(request.token());
+    public ErrorCode respond(SaslToken request, ReadContext context, JuteWriter response) {
+        response.writeBuffer(request.token());
         return ErrorCode.OK;
     }
 }

@@ -62,7 +62,7 @@ final class SetAclOperation implements WriteOperation<SetAclOperation.SetAcl> {
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {
-        StatReply.write(outcome, reply);
+    public void writeResponse(Outcome outcome, JuteWriter response) {
+        StatReply.write(outcome, response);
     }
 }

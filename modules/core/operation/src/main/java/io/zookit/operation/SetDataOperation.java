@@ -67,7 +67,7 @@ final class SetDataOperation implements WriteOperation<SetDataOperation.SetData>
     }
 
     @Override
-    public void writeResponse(Outcome outcome, JuteWriter reply) {
-        StatReply.write(outcome, reply);
+    public void writeResponse(Outcome outcome, JuteWriter response) {
+        StatReply.write(outcome, response);
     }
 }

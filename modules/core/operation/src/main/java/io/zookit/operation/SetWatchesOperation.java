@@ -87,7 +87,7 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
     }
 
     @Override
-    public ErrorCode respond(SetWatches request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(SetWatches request, ReadContext context, JuteWriter response) {
         long since = request.relativeZxid();
         boolean allSet = setAgain(WatchCatchUp.DATA, request.data(), since, context)
                 && setAgain(WatchCatchUp.EXIST, request.exist(), since, context)

@@ -9,11 +9,11 @@ import io.zookit.wire.JuteWriter;
 final class StatReply {
     private StatReply() {}
 
-    static void write(Outcome outcome, JuteWriter reply) {
+    static void write(Outcome outcome, JuteWriter response) {
         Stat stat = outcome.stat();
         Check.state(stat != null, "a change was applied without a stat to answer with");
         if (stat != null) {
-            reply.writeStat(stat);
+            response.writeStat(stat);
         }
     }
 }

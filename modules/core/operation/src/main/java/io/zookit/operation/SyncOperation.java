@@ -26,8 +26,8 @@ final class SyncOperation implements ReadOperation<NameRequest> {
     }
 
     @Override
-    public ErrorCode respond(NameRequest request, ReadContext context, JuteWriter reply) {
-        reply.writeString(request.path());
+    public ErrorCode respond(NameRequest request, ReadContext context, JuteWriter response) {
+        response.writeString(request.path());
         return ErrorCode.OK;
     }
 }

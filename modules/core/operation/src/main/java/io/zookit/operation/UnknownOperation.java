@@ -22,7 +22,7 @@ enum UnknownOperation implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter response) {
         return ErrorCode.UNIMPLEMENTED;
     }
 

@@ -39,7 +39,7 @@ final class WatchesOperation implements ReadOperation<WatchesOperation.Watches> 
     }
 
     @Override
-    public ErrorCode respond(Watches request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(Watches request, ReadContext context, JuteWriter response) {
         Optional<WatcherType> known = WatcherType.of(request.type());
         if (known.isEmpty()) {
             return ErrorCode.MARSHALLING_ERROR;

@@ -20,12 +20,12 @@ final class WhoAmIOperation implements ReadOperation<RequestBody> {
     }
 
     @Override
-    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter reply) {
+    public ErrorCode respond(RequestBody request, ReadContext context, JuteWriter response) {
         List<Id> identities = context.caller().identities();
-        reply.writeInt(identities.size());
+        response.writeInt(identities.size());
         for (Id identity : identities) {
-            reply.writeString(identity.scheme());
-            reply.writeString(context.access().userName(identity));
+            response.writeString(identity.scheme());
+            response.writeString(context.access().userName(identity));
         }
         return ErrorCode.OK;
     }

@@ -72,16 +72,16 @@ public non-sealed interface WriteOperation<R extends RequestBody> extends Operat
      *
      * @param outcome the result of applying the transaction; never an error
      */
-    void writeResponse(Outcome outcome, JuteWriter reply);
+    void writeResponse(Outcome outcome, JuteWriter response);
 
     /** Writes the response body with access to the transaction, for operations whose response repeats part of it. */
-    default void writeResponse(Txn txn, Outcome outcome, JuteWriter reply) {
-        writeResponse(outcome, reply);
+    default void writeResponse(Txn txn, Outcome outcome, JuteWriter response) {
+        writeResponse(outcome, response);
     }
 
     /** Writes the response body with access to the request, which only the operations of extensions need. */
-    default void writeResponse(R request, Txn txn, Outcome outcome, JuteWriter reply) {
-        writeResponse(txn, outcome, reply);
+    default void writeResponse(R request, Txn txn, Outcome outcome, JuteWriter response) {
+        writeResponse(txn, outcome, response);
     }
 
     /**

@@ -95,9 +95,9 @@ public final class WriteRequest<B extends RequestBody> extends Request {
     }
 
     /** Writes the response body with {@link WriteOperation#writeResponse(Txn, Outcome, JuteWriter)}. */
-    public void writeResponse(Txn txn, Outcome outcome, JuteWriter reply) {
+    public void writeResponse(Txn txn, Outcome outcome, JuteWriter response) {
         if (body != null) {
-            operation.writeResponse(body, txn, outcome, reply);
+            operation.writeResponse(body, txn, outcome, response);
         }
     }
 

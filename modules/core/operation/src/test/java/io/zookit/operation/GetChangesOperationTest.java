@@ -62,7 +62,7 @@ class GetChangesOperationTest {
         JuteWriter request = new JuteWriter(64);
         request.writeString(path);
         request.writeLong(since);
-        JuteWriter reply = new JuteWriter(64);
+        JuteWriter response = new JuteWriter(64);
         ReadContext context = new ReadContext(
                 tree,
                 new ChildListCache(0, 0),
@@ -72,8 +72,8 @@ class GetChangesOperationTest {
                 new RequestLimits(0, 0, false, (limit, what) -> {}));
         assertEquals(
                 ErrorCode.OK,
-                operation.respond(operation.decode(JuteReader.of(request.toByteArray())), context, reply));
-        JuteReader answer = JuteReader.of(reply.toByteArray());
+                operation.respond(operation.decode(JuteReader.of(request.toByteArray())), context, response));
+        JuteReader answer = JuteReader.of(response.toByteArray());
         long knownAfter = answer.readLong();
         long upTo = answer.readLong();
         List<String> changes = new ArrayList<>();

@@ -252,7 +252,7 @@ class ReadPermissionTest {
         Request request = decode(each);
         RequestLimits limits = new RequestLimits(0, 0, false, (limit, what) -> {});
         RecordingCaller caller = new RecordingCaller();
-        JuteWriter reply = new JuteWriter(64);
+        JuteWriter response = new JuteWriter(64);
         ErrorCode result;
         if (request instanceof WriteRequest<?> write) {
             TxnHeader header = new TxnHeader(caller.sessionId(), 1, LAST_ZXID + 1, 0);
@@ -263,16 +263,16 @@ class ReadPermissionTest {
             Outcome outcome = tree.apply(header, txn, TreeListener.NONE);
             result = outcome.error();
             if (result == ErrorCode.OK) {
-                write.writeResponse(txn, outcome, reply);
+                write.writeResponse(txn, outcome, response);
             }
         } else {
             result = ((ReadRequest<?>) request)
                     .respond(
                             new ReadContext(
                                     tree, new ChildListCache(0, 0), new WatchTable<>(0), access, caller, limits),
-                            reply);
+                            response);
         }
-        return result.name() + " " + caller.events + " " + new String(reply.toByteArray(), ISO_8859_1);
+        return result.name() + " " + caller.events + " " + new String(response.toByteArray(), ISO_8859_1);
     }
 
     static DataTree tree(List<Acl> acl, boolean changed) {

@@ -117,7 +117,7 @@ record PipelineFacts(
 
     @Override
     public long logHangsMillis() {
-        return server.statistics().logHang().millis(server.clock());
+        return server.statistics().logStalls().millis(server.clock());
     }
 
     @Override

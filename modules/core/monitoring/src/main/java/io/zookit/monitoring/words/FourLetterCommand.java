@@ -43,5 +43,5 @@ public interface FourLetterCommand {
      *
      * @param machine {@link MachineFacts#NOT_COLLECTED} unless {@link #needsMachineFacts} returns true
      */
-    Stream<String> answer(ServerFacts facts, MachineFacts machine);
+    Stream<String> respond(ServerFacts facts, MachineFacts machine);
 }

@@ -107,7 +107,7 @@ public final class FourLetterCommands {
             BiFunction<ServerFacts, MachineFacts, Stream<String>> response)
             implements FourLetterCommand {
         @Override
-        public Stream<String> answer(ServerFacts facts, MachineFacts machine) {
+        public Stream<String> respond(ServerFacts facts, MachineFacts machine) {
             return response.apply(facts, machine);
         }
     }

@@ -28,11 +28,11 @@ class FourLetterCommandsTest {
         return ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII)).getInt();
     }
 
-    private String answer(String name) {
+    private String respond(String name) {
         FourLetterCommand command = new FourLetterCommands(Set.of("*")).word(code(name));
         MachineFacts machine = new MachineFacts(
                 Map.of("os.name", "Linux"), Map.of("clientPort", "2181"), 100, 200, 17, 1024, ensemble, Map.of());
-        return command.answer(facts, command.needsMachineFacts() ? machine : MachineFacts.NOT_COLLECTED)
+        return command.respond(facts, command.needsMachineFacts() ? machine : MachineFacts.NOT_COLLECTED)
                 .collect(Collectors.joining());
     }
 
@@ -56,20 +56,20 @@ class FourLetterCommandsTest {
         assertEquals(
                 "ruok is not executed because it is not in the whitelist.\n",
                 commands.word(code("ruok"))
-                        .answer(facts, MachineFacts.NOT_COLLECTED)
+                        .respond(facts, MachineFacts.NOT_COLLECTED)
                         .collect(Collectors.joining()));
         assertEquals(
                 List.of("rw"),
                 commands.word(code("isro"))
-                        .answer(facts, MachineFacts.NOT_COLLECTED)
+                        .respond(facts, MachineFacts.NOT_COLLECTED)
                         .toList());
     }
 
     @Test
     void logStallIsReportedOnASeparateLastLine() {
-        String moving = answer("srvr");
+        String moving = respond("srvr");
         facts.logHangsMillis = 3200;
-        assertEquals(moving + "Log hangs for: 3200 ms\n", answer("srvr"));
+        assertEquals(moving + "Log hangs for: 3200 ms\n", respond("srvr"));
     }
 
     @Test
@@ -77,7 +77,7 @@ class FourLetterCommandsTest {
         for (Set<String> allowed : List.of(Set.<String>of(), Set.of("ruok", "mntr"))) {
             String answer = new FourLetterCommands(allowed)
                     .word(code("srvr"))
-                    .answer(facts, MachineFacts.NOT_COLLECTED)
+                    .respond(facts, MachineFacts.NOT_COLLECTED)
                     .collect(Collectors.joining());
             assertTrue(answer.contains("\nMode: "), answer);
         }
@@ -89,14 +89,14 @@ class FourLetterCommandsTest {
         FourLetterCommand get = commands.word(code("gtmk"));
         FourLetterCommand set = commands.word(code("stmk"));
         assertEquals(
-                List.of("306"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
+                List.of("306"), get.respond(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(8, set.parameterBytes());
         ByteBuffer wanted = ByteBuffer.allocate(8).putLong(0, 4242);
         assertEquals(
                 List.of("4242"),
-                set.with(wanted).answer(facts, MachineFacts.NOT_COLLECTED).toList());
+                set.with(wanted).respond(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(
-                List.of("4242"), get.answer(facts, MachineFacts.NOT_COLLECTED).toList());
+                List.of("4242"), get.respond(facts, MachineFacts.NOT_COLLECTED).toList());
         assertEquals(
                 0, new FourLetterCommands(Set.of()).word(code("stmk")).parameterBytes(), "a refusal waits for nothing");
     }
@@ -110,8 +110,8 @@ class FourLetterCommandsTest {
                 " /1.2.3.4:5[1](queued=1,recved=6,sent=7,sid=0x10a,lop=GETD,est=1700000000000,to=30000,"
                         + "lcxid=0x5,lzxid=0xc,lresp=17,llat=2,minlat=1,avglat=6,maxlat=21)\n"
                         + " /1.2.3.4:6[0](queued=0,recved=1,sent=0)\n\n",
-                answer("cons"));
-        assertTrue(answer("stat")
+                respond("cons"));
+        assertTrue(respond("stat")
                 .contains("Clients:\n /1.2.3.4:5[1](queued=1,recved=6,sent=7)\n"
                         + " /1.2.3.4:6[0](queued=0,recved=1,sent=0)\n\nLatency"));
     }
@@ -128,17 +128,17 @@ class FourLetterCommandsTest {
         assertEquals(
                 "Zookeeper version: 3.9.5-test\nLatency min/avg/max: 0/0.1235/7\nReceived: 10\nSent: 9\nConnections: 2\n"
                         + "Outstanding: 1\nZxid: 0x100000003\nMode: standalone\nNode count: 5\n",
-                answer("srvr"));
+                respond("srvr"));
     }
 
     @Test
     void leaderReportsProposalSizes() {
         facts.mode = "leader";
         facts.proposalSizes = new ServerFacts.ProposalSizes(48, 36, 1_048);
-        assertTrue(answer("srvr").endsWith("Mode: leader\nNode count: 5\nProposal sizes last/min/max: 48/36/1048\n"));
-        assertTrue(answer("stat").endsWith("Node count: 5\nProposal sizes last/min/max: 48/36/1048\n"));
+        assertTrue(respond("srvr").endsWith("Mode: leader\nNode count: 5\nProposal sizes last/min/max: 48/36/1048\n"));
+        assertTrue(respond("stat").endsWith("Node count: 5\nProposal sizes last/min/max: 48/36/1048\n"));
         facts.proposalSizes = new ServerFacts.ProposalSizes(-1, -1, -1);
-        assertTrue(answer("srvr").endsWith("Proposal sizes last/min/max: -1/-1/-1\n"));
+        assertTrue(respond("srvr").endsWith("Proposal sizes last/min/max: -1/-1/-1\n"));
     }
 
     @Test
@@ -146,9 +146,9 @@ class FourLetterCommandsTest {
         facts.mode = "read-only";
         facts.readsOnly = true;
         String head = "Zookeeper version: 3.9.5-test\nREAD-ONLY mode; serving only read-only clients\n";
-        assertTrue(answer("srvr").startsWith(head + "Latency"), answer("srvr"));
-        assertTrue(answer("stat").startsWith(head + "Clients:\n"), answer("stat"));
-        assertEquals("ro", answer("isro"));
+        assertTrue(respond("srvr").startsWith(head + "Latency"), respond("srvr"));
+        assertTrue(respond("stat").startsWith(head + "Clients:\n"), respond("stat"));
+        assertEquals("ro", respond("isro"));
     }
 
     @Test
@@ -156,30 +156,30 @@ class FourLetterCommandsTest {
         facts.mode = "leader";
         facts.membership = "server.1=127.0.0.1:2888:3888:participant\nversion=0";
         assertEquals(
-                "clientPort=2181\nmembership: \nserver.1=127.0.0.1:2888:3888:participant\nversion=0", answer("conf"));
+                "clientPort=2181\nmembership: \nserver.1=127.0.0.1:2888:3888:participant\nversion=0", respond("conf"));
         ensemble = new EnsembleFacts(3, 2, 2, 2, 0, 0, 0);
         assertEquals(
                 "zk_version\t3.9.5-test\nzk_server_state\tleader\nzk_peer_state\tleading - broadcast\n",
-                answer("mntr"));
+                respond("mntr"));
         facts.mode = "observer";
-        assertTrue(answer("mntr").endsWith("zk_observer_master_id\t2\n"), answer("mntr"));
+        assertTrue(respond("mntr").endsWith("zk_observer_master_id\t2\n"), respond("mntr"));
     }
 
     @Test
     void metricsAreWholeOrHaveUpToFourDecimals() {
         facts.metrics = Map.of("avg_latency", 0.123456);
-        assertEquals("zk_version\t3.9.5-test\nzk_server_state\tstandalone\nzk_avg_latency\t0.1235\n", answer("mntr"));
+        assertEquals("zk_version\t3.9.5-test\nzk_server_state\tstandalone\nzk_avg_latency\t0.1235\n", respond("mntr"));
         facts.metrics = Map.of("uptime", 12_345_678_901L);
-        assertTrue(answer("mntr").endsWith("zk_uptime\t12345678901\n"));
+        assertTrue(respond("mntr").endsWith("zk_uptime\t12345678901\n"));
     }
 
     @Test
     void watchesBySessionAndByPath() {
         facts.bySession = List.of(new ServerFacts.SessionWatches(0x1, List.of("/a", "/b")));
         facts.byPath = List.of(new ServerFacts.PathWatches("/a", List.of(0x1L, -1L)));
-        assertEquals("0x1\n\t/a\n\t/b\n\n", answer("wchc"));
-        assertEquals("/a\n\t0x1\n\t0xffffffffffffffff\n\n", answer("wchp"));
-        assertEquals("3 connections watching 2 paths\nTotal watches:4\n", answer("wchs"));
+        assertEquals("0x1\n\t/a\n\t/b\n\n", respond("wchc"));
+        assertEquals("/a\n\t0x1\n\t0xffffffffffffffff\n\n", respond("wchp"));
+        assertEquals("3 connections watching 2 paths\nTotal watches:4\n", respond("wchs"));
     }
 
     /** Only znodes have names that are checked: a client may watch whatever it likes. */
@@ -187,25 +187,25 @@ class FourLetterCommandsTest {
     void controlCharactersInWatchedPathsAreEscaped() {
         facts.bySession = List.of(new ServerFacts.SessionWatches(0x1, List.of("/a\n0x2", "/نمی\u200cشود")));
         facts.byPath = List.of(new ServerFacts.PathWatches("/a\u001b[2J\n\t0x2", List.of(0x1L)));
-        assertEquals("0x1\n\t/a\\u000a0x2\n\t/نمی\u200cشود\n\n", answer("wchc"));
-        assertEquals("/a\\u001b[2J\\u000a\\u00090x2\n\t0x1\n\n", answer("wchp"));
+        assertEquals("0x1\n\t/a\\u000a0x2\n\t/نمی\u200cشود\n\n", respond("wchc"));
+        assertEquals("/a\\u001b[2J\\u000a\\u00090x2\n\t0x1\n\n", respond("wchp"));
     }
 
     @Test
     void sessionsConnectionsAndEphemerals() {
         facts.connections = List.of(new ConnectionFacts("/1.2.3.4:5", 2181, true, 1, 6, 7, SERVICE));
         assertTrue(
-                answer("dump")
+                respond("dump")
                         .matches(
                                 "SessionTracker dump:\nSession Sets \\(1\\)/\\(2\\):\n2 expire at [^\n]*:\n\t0x1\n\t0x2\n"
                                         + "ephemeral nodes dump:\nSessions with Ephemerals \\(1\\):\n0x1:\n\t/e\n"
                                         + "Connections dump:\nConnections Sets \\(1\\)/\\(1\\):\n1 expire at [^\n]*:\n"
                                         + "\tip: /1.2.3.4:5 sessionId: 0x10a\n"),
-                answer("dump"));
+                respond("dump"));
     }
 
     private String sessionsInDump() {
-        String dump = answer("dump");
+        String dump = respond("dump");
         return dump.substring(0, dump.indexOf("ephemeral nodes dump")).replaceAll("expire at [^\n]*:", "expire at T:");
     }
 
@@ -223,20 +223,20 @@ class FourLetterCommandsTest {
 
     @Test
     void machineFactsAreWrittenAsTheyAre() {
-        assertEquals("clientPort=2181\n", answer("conf"));
-        assertEquals("datadir_size: 100\nlogdir_size: 200\n", answer("dirs"));
-        assertEquals("Environment:\nzookeeper.version=3.9.5-test\nos.name=Linux\n", answer("envi"));
+        assertEquals("clientPort=2181\n", respond("conf"));
+        assertEquals("datadir_size: 100\nlogdir_size: 200\n", respond("dirs"));
+        assertEquals("Environment:\nzookeeper.version=3.9.5-test\nos.name=Linux\n", respond("envi"));
     }
 
     @Test
     void digestsAreHexadecimalAndDecimal() {
-        assertEquals("80: 2251559850\n100: -1\n", answer("hash"));
+        assertEquals("80: 2251559850\n100: -1\n", respond("hash"));
     }
 
     @Test
     void resetsTakeEffectBeforeTheResponse() {
-        assertEquals("Server stats reset.\n", answer("srst"));
-        assertEquals("Connection stats reset.\n", answer("crst"));
+        assertEquals("Server stats reset.\n", respond("srst"));
+        assertEquals("Connection stats reset.\n", respond("crst"));
         assertEquals("server connections", facts.resets.strip());
     }
 

@@ -31,7 +31,7 @@ public final class LogThread {
         // Records that are sent to other servers outlive their append, so each needs its own array.
         records = new RecordRing(server.role().isStandalone() ? RecordRing.BYTES : 0);
         queue = new LogQueue(ring, waiting, records, parts.workers()::pause);
-        LogStallTimer stalls = server.statistics().logHang();
+        LogStallTimer stalls = server.statistics().logStalls();
         stage = new LogStage(
                 parts.storage().log(), parts.consensus(), server.clock(), stalls, server.metrics(), records);
         reader = parts.workers().read("log", ring, stage, new StopOnException());

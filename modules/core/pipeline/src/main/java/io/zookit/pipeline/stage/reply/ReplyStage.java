@@ -106,7 +106,7 @@ public final class ReplyStage implements ConnectionOutput {
             writer.beginFrame();
             ReplyHeader.write(writer, replyXid, responseZxid, result);
         }
-        statistics.countReply(writer.endFrame(replyFrame));
+        statistics.countResponse(writer.endFrame(replyFrame));
         if (eventsBeforeResponse.size() > 0) {
             writer.insert(replyFrame, eventsBeforeResponse);
             eventsBeforeResponse.clear();
@@ -140,7 +140,7 @@ public final class ReplyStage implements ConnectionOutput {
             if (saslRequest) {
                 writer.writeBuffer(null);
             }
-            statistics.countReply(writer.endFrame(frame));
+            statistics.countResponse(writer.endFrame(frame));
             written(connection, writer);
         }
         close(connection);

@@ -20,7 +20,9 @@ class LogStageTest {
     private final RecordRing records = new RecordRing(RecordRing.BYTES);
     private boolean syncFails;
     private final LogStallTimer stalls = new LogStallTimer();
+    private final MetricRegistry metrics = new MetricRegistry();
     private long nowMillis;
+    private long syncMillis;
     private final ServerClock clock = new ServerClock() {
         @Override
         public long monotonicNanos() {
@@ -33,7 +35,7 @@ class LogStageTest {
         }
     };
     private final LogStage stage =
-            new LogStage(new RecordingLog(), new RecordingConsensus(), clock, stalls, new MetricRegistry(), records);
+            new LogStage(new RecordingLog(), new RecordingConsensus(), clock, stalls, metrics, records);
 
     private void event(long zxid, int bytes, boolean endOfBatch) {
         LogEvent event = new LogEvent();
@@ -78,6 +80,17 @@ class LogStageTest {
         assertEquals(3200, stalls.millis(clock));
         event(2, 10, true);
         assertEquals(0, stalls.millis(clock));
+    }
+
+    @Test
+    void slowSyncsAreMeasured() {
+        event(1, 10, false);
+        event(2, 10, true);
+        syncMillis = 2_000;
+        event(3, 10, true);
+        assertEquals(1L, metrics.measure().number("slow_sync_count"));
+        assertEquals(2_000L, metrics.measure().number("slowest_sync_ms"));
+        assertEquals(3L, metrics.measure().number("sync_processor_request_queued"));
     }
 
     @Test
@@ -126,6 +139,7 @@ class LogStageTest {
         @Override
         public void sync() {
             calls.add("sync");
+            nowMillis += syncMillis;
             if (syncFails) {
                 throw new StorageException("the disk is gone", null);
             }
