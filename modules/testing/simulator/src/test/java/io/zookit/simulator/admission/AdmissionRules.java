@@ -30,6 +30,9 @@ public final class AdmissionRules implements LongFunction<String> {
     /** Within this time, a client that sends quickly opens a session and completes its requests. */
     private static final int PROBE_MILLIS_MAX = 6_000;
 
+    /** A frozen client is paused only after it has used up the output memory that is open to all. */
+    private static final int UNREAD_RESPONSES = 16;
+
     private static final int MEGABYTE = 1 << 20;
     private static final String LONG_NAME = "w".repeat(2_000);
     private static final ByteBuffer SET_LARGE = setData("/large", 1_000_000);
@@ -181,7 +184,11 @@ public final class AdmissionRules implements LongFunction<String> {
             SteppedClient client = connect(frozen, FROZEN_TIMEOUT_MILLIS);
             client.reads = false;
             client.request(create("/held" + names++, 0, true));
-            client.request(read(OpCode.GET_DATA, "/large", false));
+            for (int i = 0; i < UNREAD_RESPONSES; i++) {
+                // The responses for one version would share their memory.
+                client.request(SET_LARGE);
+                client.request(read(OpCode.GET_DATA, "/large", false));
+            }
             for (int i = random.nextInt(50); i > 0; i--) {
                 client.request(SET_MEDIUM);
             }
