@@ -237,7 +237,8 @@ record SummaryRow(
 
     /** Starts servers for this row. With TLS, opening 3,000 sessions can take longer than the usual timeout. */
     ServerGroup start(ServerCommand command, Path parent) throws IOException, InterruptedException {
-        return ServerGroup.start(isSecure() ? command.withSetting("maxSessionTimeout", "600000") : command, parent, members, isSecure());
+        return ServerGroup.start(
+                isSecure() ? command.withSetting("maxSessionTimeout", "600000") : command, parent, members, isSecure());
     }
 
     /** Returns the load that warms up the servers. */
