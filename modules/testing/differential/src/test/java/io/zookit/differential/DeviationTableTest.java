@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DeviationTableTest {
-    private static final Pattern ROW = Pattern.compile("^\\| `([a-z-]+)` \\|", Pattern.MULTILINE);
+    private static final Pattern ROW = Pattern.compile("<!-- ([a-z-]+) -->");
 
     @Test
     void theTableForUsersNamesExactlyTheDeviationsThatAreAllowed() throws IOException {
