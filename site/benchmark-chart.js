@@ -1,12 +1,21 @@
-// Draws docs/images/benchmark.svg from the tables of the benchmark results.
+// Draws docs/images/benchmark.svg from the tables of the benchmark results, and prints the README's table of ratios.
 import {readFileSync, writeFileSync} from 'node:fs';
 
 const LABELS = {
   'get 100 B, three servers': 'Reads of 100 bytes',
+  'get 100 B, three servers, TLS': 'Reads with mutual TLS',
   'set 100 B, three servers': 'Writes of 100 bytes',
+  'set 100 B, three servers, TLS': 'Writes with mutual TLS',
   'set 100 B, one in flight, three servers': 'Writes, one at a time',
   'leader killed to next acknowledged write': 'Pause after the leader is killed',
   'leader frozen to next acknowledged write': 'Pause after the leader freezes',
+};
+const README_LABELS = {
+  'get 100 B, three servers': "Pipelined reads, from the benchmark's own driver",
+  'set 100 B, three servers': 'Pipelined writes, from that driver',
+  'set 100 B, one in flight, three servers': 'One write at a time',
+  'open and close a session, three servers': 'New sessions',
+  'Curator lock handover, 8 sessions, three servers': 'Locks, through Curator',
 };
 const BAR_LEFT = 112;
 const BAR_WIDTH = 320;
@@ -16,12 +25,22 @@ const rows = readFileSync(new URL('../modules/testing/benchmarks/RESULTS.md', im
   .split('\n')
   .map(line => line.split('|').slice(1).map(cell => cell.trim()));
 
-function group([workload, label], index) {
+function result(workload) {
   const [, unit, ...figures] = rows.find(row => row[0] === workload) ?? [];
   const values = [0, 1].map(column => Number.parseFloat(figures[column]?.replaceAll(',', '')));
   if (values.some(Number.isNaN)) {
     throw new Error(`RESULTS.md has no figures for "${workload}"`);
   }
+  return { unit, figures, values };
+}
+
+function speedup(workload) {
+  const [zookit, apache] = result(workload).values;
+  return `${(zookit / apache).toPrecision(2)} times`;
+}
+
+function group([workload, label], index) {
+  const { unit, figures, values } = result(workload);
   const top = 58 + index * GROUP_HEIGHT;
   const bars = ['Zookit', 'ZooKeeper'].map((server, column) => {
     const width = Math.round((BAR_WIDTH * values[column]) / Math.max(...values));
@@ -50,3 +69,8 @@ ${groups.join('\n')}
 </svg>
 `,
 );
+
+console.log('| Speed relative to ZooKeeper | Plaintext | Mutual TLS |\n| --- | --- | --- |');
+for (const [workload, label] of Object.entries(README_LABELS)) {
+  console.log(`| ${label} | ${speedup(workload)} | ${speedup(`${workload}, TLS`)} |`);
+}
