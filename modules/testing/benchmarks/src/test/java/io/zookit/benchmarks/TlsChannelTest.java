@@ -27,6 +27,7 @@ class TlsChannelTest {
         KeyManagerFactory own = KeyManagerFactory.getInstance("SunX509");
         own.init(store, password);
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        store.setCertificateEntry("ca", store.getCertificateChain("own")[1]);
         trust.init(store);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(own.getKeyManagers(), trust.getTrustManagers(), null);
