@@ -26,7 +26,7 @@ class MonitoringRulesTest {
     private static final Path CATALOG =
             ROOT.resolve("modules/core/monitoring/src/main/resources/io/zookit/monitoring/metrics/metrics.txt");
     private static final Pattern MEASURED = Pattern.compile("(?m)^(\\w+)\\S* (\\w+) (?!Always 0|Has no series)(.+)$");
-    private static final String MARKER = "<!-- MonitoringRulesTest generates the next two sections. -->\n";
+    private static final String MARKER = "<!-- MonitoringRulesTest generates the next three sections. -->\n";
     private static final Pattern NAME = Pattern.compile("(?<![\\w.])[a-z][a-z0-9_]*");
     /** The calls that register or report a metric. */
     private static final Pattern REPORTED = Pattern.compile(
@@ -127,30 +127,21 @@ class MonitoringRulesTest {
         assertEquals(Set.of(), wrong);
     }
 
-    /** Generates the middle of the metrics page. It describes the metrics of the alerts and the dashboard, and names the others. */
+    /** Generates the middle of the metrics page, with a table for each type. */
     @Test
     void thePageMatchesTheCatalog() throws IOException {
-        Set<String> used = namesIn(EXPRESSION_IN_YAML, SourceTree.textOf(FILES.resolve("alerts.yml")));
-        used.addAll(namesIn(EXPRESSION_IN_JSON, SourceTree.textOf(FILES.resolve("dashboard.json"))));
-        Map<String, String> rows = new TreeMap<>();
-        Map<String, Set<String>> othersByType = new TreeMap<>();
+        Map<String, String> headings = Map.of("counter", "Counters", "gauge", "Gauges", "summary", "Summaries");
+        Map<String, Map<String, String>> tables = new TreeMap<>();
         for (Matcher metric = MEASURED.matcher(SourceTree.textOf(CATALOG)); metric.find(); ) {
-            String name = metric.group(2);
-            if (used.contains(name) || used.contains(name + "_sum") || used.contains(name + "_count")) {
-                rows.put(name, "| `" + name + "` | " + metric.group(3) + " |\n");
-            } else {
-                othersByType
-                        .computeIfAbsent(metric.group(1), absent -> new TreeSet<>())
-                        .add("`" + name + "`");
-            }
+            tables.computeIfAbsent(headings.get(metric.group(1)), absent -> new TreeMap<>())
+                    .put(metric.group(2), metric.group(3));
         }
         String actual = SourceTree.textOf(ROOT.resolve("docs/reference/metrics.md"));
         StringBuilder page = new StringBuilder(actual.substring(0, actual.indexOf(MARKER)) + MARKER);
-        page.append("\n## Metrics of the alerts and the dashboard\n\n| Metric | Meaning |\n| --- | --- |\n");
-        rows.values().forEach(page::append);
-        page.append("\n## Other metrics\n");
-        othersByType.forEach((type, names) -> page.append(
-                "\nOf type " + type + ":\n" + String.join(", ", names).replaceAll("(.{100,}?) ", "$1\n") + ".\n"));
+        tables.forEach((heading, rows) -> {
+            page.append("\n## " + heading + "\n\n| Metric | Meaning |\n| --- | --- |\n");
+            rows.forEach((name, meaning) -> page.append("| `" + name + "` | " + meaning + " |\n"));
+        });
         page.append(actual.substring(actual.indexOf("\n## JMX\n")));
         Files.writeString(Path.of("target/metrics.md"), page);
         assertTrue(
