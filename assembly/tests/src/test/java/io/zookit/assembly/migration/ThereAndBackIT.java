@@ -40,8 +40,8 @@ class ThereAndBackIT {
                 List.of("dataDir=" + directory.resolve("data"), "clientPort=" + Ports.free()));
         try (Stream<String> lines =
                 Files.lines(Page.of("docs/operate/migrating-from-apache.md").file())) {
-            return lines.filter(line -> line.matches(" {4,}zkTool.sh --config \\S+ convert .*"))
-                    .map(line -> line.strip().replace(CONFIG_OF_PAGE, config.toString()))
+            return lines.filter(line -> line.matches(" {4,}\\$ zkTool.sh --config \\S+ convert .*"))
+                    .map(line -> line.strip().substring("$ ".length()).replace(CONFIG_OF_PAGE, config.toString()))
                     .map(line -> line.replace("/etc/zookeeper", directory.toString()))
                     .map(line -> List.of(line.split(" ")))
                     .toList();

@@ -10,6 +10,7 @@ import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,16 +49,26 @@ class SetupScriptIT {
     @Test
     void theEnsembleIsSecureAndCanGrow() throws Exception {
         int adminPort = installWithFreePorts();
-        shell("zkSetup.sh ensemble --in-place localhost localhost 127.0.0.1").expect(0);
+        String ports = "%d:%d;%d".formatted(adminPort + 11, adminPort + 15, adminPort + 7);
+        Transcript page = new Transcript(
+                "docs/operate/secure-setup.md",
+                command -> shell((command.contains("zkSetup.sh") ? "" : OPERATOR)
+                        + command.replaceFirst("zk1.*", "--in-place localhost localhost 127.0.0.1")
+                                .replace("2888:3888;2281", ports)
+                                .replace("zk4.example.org", "localhost")));
+        page.run("zkSetup.sh ensemble", 0);
         List.of(1, 2, 3).forEach(this::start);
         Waiting.until(
                 () -> shell("zkTool.sh status --config ensemble/server-1/conf").exitCode() == 0, servers.get(0)::text);
 
-        shell("zkSetup.sh application billing").expect(0, "/zookeeper is now read-only");
-        shell("zkSetup.sh application billing").expect(1, "already exists");
-        shell(OPERATOR + "zkCli.sh create /billing '' x509:CN=billing:cdrwa; zkCli.sh setquota -n 100 /billing")
+        // This protects the ensemble too, in case the operator skips that step.
+        page.run("application billing", 0).expect(0, "/zookeeper is now read-only");
+        shell(OPERATOR + "for path in / /zookeeper /zookeeper/quota; do zkCli.sh setAcl $path world:anyone:cdrwa; done")
                 .expect(0);
-        shell(APPLICATION + "zkCli.sh create /billing/a").expect(0);
+        page.runThrough("/billing/invoices");
+        shell("zkSetup.sh application billing").expect(1, "already exists");
+        shell(OPERATOR + "zkCli.sh setquota -n 100 /billing").expect(0);
+
         for (String write :
                 List.of("create /b", "create /zookeeper/b", "setquota -n 999 /billing", "delquota /billing")) {
             shell(APPLICATION + "zkCli.sh " + write).expect(1, "Insufficient permission");
@@ -65,11 +76,11 @@ class SetupScriptIT {
         assertConsoleWorks(adminPort);
         assertApachesClientWorks(adminPort + 4);
 
-        String advice =
-                shell("zkSetup.sh member localhost").expect(0, "server-4").text();
+        page.run("zkSetup.sh member", 0).expect(0, "'server.4=localhost:" + ports + "'");
         start(4);
         servers.get(3).awaitLine(Server.READY);
-        shell(OPERATOR + advice.substring(advice.indexOf("zkTool.sh"))).expect(0);
+        page.run("member add", 0);
+        page.assertComplete();
     }
 
     private void assertApachesClientWorks(int port) throws Exception {
@@ -80,7 +91,7 @@ class SetupScriptIT {
                 .results()
                 .forEach(line -> settings.setProperty(line.group(1), line.group(2)));
         try (Client client = Client.connect("localhost:" + port, 30_000, settings)) {
-            assertEquals(List.of("a"), client.zk().getChildren("/billing", false));
+            assertEquals(List.of("invoices"), client.zk().getChildren("/billing", false));
         }
     }
 

@@ -56,10 +56,15 @@ final class Manual {
      * {@link ProductionEnsemble} replace the example's hosts and paths, and {@code LINE} replaces a server line.
      */
     String command(String page, String text) throws IOException {
-        String command = Files.readAllLines(docs.resolve("operate/" + page + ".md")).stream()
-                .filter(line -> line.matches(" {4,}(bin/)?zkTool.sh .*") && line.contains(text))
+        return localize(Files.readAllLines(docs.resolve("operate/" + page + ".md")).stream()
+                .filter(line -> line.matches(" {4,}(\\$ )?(bin/)?zkTool.sh .*") && line.contains(text))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(page + " has no command with " + text))
+                .orElseThrow(() -> new AssertionError(page + " has no command with " + text)));
+    }
+
+    /** Replaces the hosts and paths of an example, as in {@link #command}. */
+    static String localize(String example) {
+        String command = example.replace("$ ", "")
                 .replace("bin/zkTool.sh", "zkTool.sh")
                 .replace("zk1:2181,zk2:2181,zk3:2181", "$SERVERS")
                 .replace("zk1:2181", "${SERVERS%%,*}")

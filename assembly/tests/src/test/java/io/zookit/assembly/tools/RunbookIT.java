@@ -1,5 +1,6 @@
 package io.zookit.assembly.tools;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -8,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.ProductionEnsemble;
 import io.zookit.assembly.fixture.SlowDisk;
 import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +26,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +47,8 @@ class RunbookIT {
 
     private LiveApplication live;
 
-    @Test
-    void theCommandsResolveEveryIncident() throws Exception {
+    @BeforeEach
+    void start() throws Exception {
         manual = new Manual();
         statusCommand = manual.next("Runbook");
         ensemble = new ProductionEnsemble(directory);
@@ -53,10 +57,22 @@ class RunbookIT {
 
         credentials();
         live.assertUnharmed();
-        maintenance();
-        backup();
+    }
+
+    @Test
+    void theRoutineProceduresWorkAsShown() throws Exception {
+        Transcript membership = transcript("membership");
+        Transcript backup = transcript("backup");
+        maintenance(membership);
+        backup(backup);
         migrationAndUpgrade();
+        replaceMember(membership);
         live.assertUnharmed();
+        assertAll(membership::assertComplete, backup::assertComplete);
+    }
+
+    @Test
+    void theCommandsResolveEveryIncident() throws Exception {
         leaderLost();
         live.assertUnharmed();
         quorumLost();
@@ -92,18 +108,46 @@ class RunbookIT {
                 + DigestAuthenticationProvider.generateDigest("super:secret"));
     }
 
-    private void maintenance() throws Exception {
-        run(manual.command("membership", "drain --server"), 1).expect(0, "is drained");
-        run(manual.command("membership", "drain --undo"), 1).expect(0, "accepts clients again");
-        run(manual.command("membership", "server 2 becomes"), 1);
-        run(manual.command("membership", "least lag"), 1);
+    private Transcript transcript(String page) throws Exception {
+        return new Transcript("docs/operate/" + page + ".md", command -> ensemble.shell(Manual.localize(command)));
+    }
+
+    private void maintenance(Transcript page) throws Exception {
+        run("zkTool.sh move-leader", 1);
+        awaitStatus(0, "HEALTHY");
+        run("zkTool.sh move-leader 1", 1);
+        awaitStatus(0, "HEALTHY");
+        page.run("move-leader 2", 0);
+        awaitStatus(0, "HEALTHY");
+        page.run("drain 3", 0);
+        page.run("drain 1", 1);
+        page.run("drain --undo", 0);
         awaitStatus(0, "HEALTHY");
     }
 
-    private void backup() throws Exception {
-        create("/app", 1);
-        run(manual.command("backup", "backup"), 1);
-        run(manual.command("backup", "verify"), 1);
+    private void replaceMember(Transcript page) throws Exception {
+        run("zkTool.sh move-leader 2", 1);
+        awaitStatus(0, "HEALTHY");
+        page.run("member remove", 0);
+        ensemble.kill(1);
+        Files.move(ensemble.volume(1), directory.resolve("removed"));
+        run("mkdir -p $DATA/version-2 $DATA_LOG/version-2; echo $ID > $DATA/myid; zkServer.sh start $CONFIG", 1);
+        ensemble.set("LINE", ensemble.serverLine(1));
+        page.run("member add", 0);
+        awaitStatus(0, "HEALTHY");
+    }
+
+    private void backup(Transcript page) throws Exception {
+        create("/app", 2);
+        page.runThrough("verify");
+        String nightly =
+                Files.readString(Page.of("docs/operate/backup.md").file()).split("```(sh)?", -1)[1];
+        run(
+                "touch backup.env\n"
+                        + nightly.replaceAll("/etc/zookit|/var/backups", ".").replace("/opt/zookit/bin/", ""),
+                1);
+        run("zkTool.sh verify zookit/*.zkb", 1);
+
         try (Client client = ensemble.connect(ensemble.address(1))) {
             client.zk().setData("/app", Client.bytes("newer"), -1);
             long mistake =
@@ -111,7 +155,8 @@ class RunbookIT {
             run("zkTool.sh recover /app --data $CONFIG --yes --before 0x" + Long.toHexString(mistake), 1);
             assertEquals("newer", Client.text(client.zk().getData("/app", false, null)));
             client.zk().delete("/app/0", -1);
-            run(manual.command("backup", "--overwrite"), 1);
+
+            page.run("--overwrite", 0);
             assertNotNull(client.zk().exists("/app/0", false));
             run(manual.command("backup", "for inspection"), 1);
             assertNotNull(client.zk().exists("/old/app/0", false));
@@ -119,6 +164,7 @@ class RunbookIT {
             String ssh = "ssh() { shift; sh -c \"$*\"; }; set -o pipefail; ";
             run(ssh + manual.command("backup", "| ssh"), 1);
             client.zk().delete("/app/0", -1);
+            client.zk().delete("/app/1", -1);
             client.zk().delete("/app", -1);
             run(manual.command("backup", "one subtree"), 1);
             assertNotNull(client.zk().exists("/app/0", false));
