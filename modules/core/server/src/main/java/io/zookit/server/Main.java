@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** The server's command-line entry point, which the scripts of a distribution start. */
@@ -94,7 +95,9 @@ public final class Main {
 
     private static void start(ServerCommandLine invocation) {
         Map<String, String> properties = Config.processProperties();
-        BackgroundTask logging = BackgroundTask.run(new NamedThreads("start", "log"), Main::prepareRuntime);
+        // A logging configuration may look up host names.
+        DnsCacheTtl.lookUp();
+        BackgroundTask logging = BackgroundTask.run(new NamedThreads("start", "log"), LoggerFactory::getILoggerFactory);
         Config config = Config.read(invocation.arguments(), properties);
         // The launcher's logging shows this as %X{myid}.
         System.setProperty(
@@ -102,18 +105,12 @@ public final class Main {
                 config.mode() == Mode.QUORUM ? config.text("config.serverId").orElse("") : "");
         PluginSource plugins = PluginSource.read(pluginSource(invocation, properties));
 
-        logging.await();
-        ServerMemory.oversizeWarning()
-                .ifPresent(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
-        serve(config, plugins);
-    }
-
-    /** Initializes the parts of the JVM that need no configuration, while the main thread reads that and the plugins. */
-    private static void prepareRuntime() {
-        LoggerFactory.getILoggerFactory();
-        DnsCacheTtl.lookUp();
+        // Initialize the JVM's random source now, in parallel with logging setup, rather than on first use.
         new SecureRandom().nextInt();
-        var unused = ServerMemory.oversizeWarning();
+        Optional<String> oversize = ServerMemory.oversizeWarning();
+        logging.await();
+        oversize.ifPresent(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
+        serve(config, plugins);
     }
 
     /**
