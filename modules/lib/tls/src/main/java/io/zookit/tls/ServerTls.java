@@ -246,7 +246,8 @@ public final class ServerTls {
     public Optional<ServerMaterial> material() {
         SSLParameters parameters = new SSLParameters();
         rules.applyTo(parameters);
-        return (rules.isPortable() && !checksRevocation()) ? current.material(parameters) : Optional.empty();
+        List<String> permitted = List.of(current.context().createSSLEngine().getEnabledProtocols());
+        return (rules.isPortable(permitted) && !checksRevocation()) ? current.material(parameters) : Optional.empty();
     }
 
     /**

@@ -144,11 +144,16 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
                 .toList();
     }
 
-    /** Returns whether these rules need no more than BoringSSL offers. It cannot disable the cipher suites of TLS 1.3. */
-    boolean isPortable() {
+    /**
+     * Returns whether BoringSSL can enforce these rules. It cannot disable the cipher suites of TLS 1.3, and ignores the JVM's security policy.
+     *
+     * @param permitted the protocols that this policy enables
+     */
+    boolean isPortable(List<String> permitted) {
         return !clientNames
                 && cipherSuites.equals(DEFAULT_SUITES)
-                && List.of(NEWEST, "TLSv1.2").containsAll(protocols);
+                && List.of(NEWEST, "TLSv1.2").containsAll(protocols)
+                && permitted.containsAll(protocols);
     }
 
     /** Returns a copy without hostname verification, for callers that verify host names themselves. */

@@ -47,10 +47,14 @@ final class OpenSslEngines {
 
     /** Returns whether the settings select this implementation. ZooKeeper accepts the same values. */
     static boolean isSelected(Settings settings) {
-        return switch (settings.text(SETTING).orElse("JDK").strip().toUpperCase(Locale.ROOT)) {
+        String name = settings.text(SETTING).orElse("JDK").strip();
+        return switch (name.toUpperCase(Locale.ROOT)) {
             case "JDK", "" -> false;
             case "OPENSSL", "OPENSSL_REFCNT" -> true;
-            default -> throw settings.invalid(SETTING, "expected JDK or OPENSSL");
+            default -> {
+                LOG.warn("Using the JDK's TLS, because {}={} is unknown. Set JDK or OPENSSL", SETTING, name);
+                yield false;
+            }
         };
     }
 
@@ -78,7 +82,7 @@ final class OpenSslEngines {
         ServerMaterial material = tls.material().orElse(null);
         String reason;
         if (material == null) {
-            reason = "the key or another TLS setting needs it";
+            reason = "the key, another TLS setting or the JVM's security policy needs it";
         } else if (!OpenSsl.isAvailable()) {
             reason = "the native library cannot be loaded (" + OpenSsl.unavailabilityCause() + ")";
         } else {

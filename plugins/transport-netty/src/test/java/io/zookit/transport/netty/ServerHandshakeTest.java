@@ -12,9 +12,11 @@ import io.zookit.spi.ServerClock;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.tls.HandshakeFailure;
 import io.zookit.tls.ServerTls;
+import java.io.File;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -229,5 +231,48 @@ class ServerHandshakeTest {
     void whatBoringSslCannotEnforceSelectsTheJdk(Algorithm key, String setting, String value) throws Exception {
         open(key, Map.of(setting, value));
         assertEquals(Optional.empty(), openSsl.engine());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OPENSSL, true", "openssl_refcnt, true", "JDK, false", "Conscrypt, false"})
+    void anyOtherProviderSelectsTheJdk(String name, boolean isNative) {
+        assertEquals(
+                isNative,
+                OpenSslEngines.isSelected(
+                        PluginUnderTest.settings(new NettyTransportProvider(), Map.of(OpenSslEngines.SETTING, name))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SSLv3, true", "TLSv1.2, false", "AES_128_CBC, false"})
+    void whatTheJvmDisablesSelectsTheJdk(String disabled, String isNative) throws Exception {
+        Path policy = Files.writeString(directory.resolve("policy"), "jdk.tls.disabledAlgorithms=" + disabled);
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.security.properties=" + policy,
+                        "-cp",
+                        System.getProperty("java.class.path")
+                                + File.pathSeparator
+                                + System.getProperty("jdk.module.path", ""),
+                        PolicyProbe.class.getName(),
+                        directory.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        assertTrue(output.contains("native=" + isNative), output);
+    }
+
+    /** Runs in its own JVM, which reads the security policy only once. */
+    static final class PolicyProbe {
+        private PolicyProbe() {}
+
+        public static void main(String[] arguments) {
+            Map<String, String> stores =
+                    Map.of("ssl.keyStore.location", arguments[0], "ssl.trustStore.location", arguments[0]);
+            ServerTls opened = ServerTls.open(
+                    PluginUnderTest.settings(new NettyTransportProvider(), stores), ServerClock.system());
+            System.out.println("native=" + opened.material().isPresent());
+        }
     }
 }
