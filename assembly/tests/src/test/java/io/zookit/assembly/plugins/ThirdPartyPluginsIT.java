@@ -62,6 +62,21 @@ class ThirdPartyPluginsIT {
         tool("plugin", "install", project.toString()).expect(0);
     }
 
+    @Test
+    void aServedContractShowsWhyTheServerStopped() throws Exception {
+        tool("plugin", "new", "storage", "failing").expect(0);
+        Path project = directory.resolve("storage-failing");
+        Path blobs = project.resolve("src/main/java/com/example/zookit/failing/FileBlobs.java");
+        Files.writeString(
+                blobs,
+                Files.readString(blobs)
+                        .replaceFirst(
+                                "void append.*", "$0 if (offset > 1000) throw new IOException(\"engine fault\");"));
+        String output = Maven.withOurs(directory.resolve("repository"))
+                .run(1, project, "verify", "-Dtest=*#aMissingBlob*", "-Dit.test=ServedIT#aServerServes*");
+        assertTrue(output.matches("(?s).*The server had stopped:.*engine fault.*"), output);
+    }
+
     private static Client alice(Member member) throws Exception {
         Client client = member.connect();
         client.zk().addAuthInfo("digest", Client.bytes(ALICE));

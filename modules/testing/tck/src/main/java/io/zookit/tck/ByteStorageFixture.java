@@ -15,14 +15,12 @@ final class ByteStorageFixture implements StorageFixture {
     private final Supplier<ByteStorage> plugins;
     private final Path data;
     private final Path log;
-    private final RecentCalls calls;
     private final List<byte[]> damaged = new CopyOnWriteArrayList<>();
     private final Random random = new Random(1);
     private FaultyByteStorage faults;
     private Storage storage;
 
     ByteStorageFixture(Supplier<ByteStorage> plugins, Path data, Path log, RecentCalls calls) {
-        this.calls = calls;
         this.plugins = plugins;
         this.data = data;
         this.log = log;
@@ -39,7 +37,7 @@ final class ByteStorageFixture implements StorageFixture {
     @Override
     public Storage reopen() {
         storage.close();
-        faults = new FaultyByteStorage(plugins.get(), damaged, calls);
+        faults = faults.next(plugins.get());
         storage = new FramedStorage(faults, data, log, ServerClock.system());
         storage.open();
         return storage;

@@ -1,12 +1,19 @@
 package io.zookit.tck;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.ByteStorage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Injects the faults of a {@link ByteStorageFixture} between the server's formats and a plugin, and records the changes. */
@@ -17,13 +24,28 @@ final class FaultyByteStorage implements ByteStorage {
     /** The byte sequences that are read back with a changed byte. They outlive one opening of the storage. */
     private final List<byte[]> damaged;
 
+    /** The synced length of each blob. It outlives one opening of the storage. */
+    private final Map<Blob, Long> synced;
+
     private volatile boolean failing;
     private volatile @Nullable String lastLogBlob;
 
+    private record Blob(boolean isLog, String name) {}
+
     FaultyByteStorage(ByteStorage plugin, List<byte[]> damaged, RecentCalls calls) {
+        this(plugin, damaged, calls, new ConcurrentHashMap<>());
+    }
+
+    private FaultyByteStorage(ByteStorage plugin, List<byte[]> damaged, RecentCalls calls, Map<Blob, Long> synced) {
+        this.synced = synced;
         this.calls = calls;
         this.plugin = plugin;
         this.damaged = damaged;
+    }
+
+    /** Wraps the next instance of the plugin, which must find what this one has synced. */
+    FaultyByteStorage next(ByteStorage instance) {
+        return new FaultyByteStorage(instance, damaged, calls, synced);
     }
 
     void failWrites() {
@@ -43,6 +65,19 @@ final class FaultyByteStorage implements ByteStorage {
             calls.add("log().append(" + name + ", " + length + ", " + torn.length + " bytes)");
             plugin.log().append(name, length, torn);
         }
+    }
+
+    private Map<Path, String> permanentFileKeys() throws IOException {
+        Map<Path, String> keys = new HashMap<>();
+        for (Path file : plugin.permanentFiles()) {
+            if (Files.exists(file)) {
+                keys.put(
+                        file,
+                        String.valueOf(Files.readAttributes(file, BasicFileAttributes.class)
+                                .fileKey()));
+            }
+        }
+        return keys;
     }
 
     private void checkWritable() throws IOException {
@@ -71,6 +106,14 @@ final class FaultyByteStorage implements ByteStorage {
     public void open(Path dataDirectory, Path logDirectory) throws Exception {
         calls.add("open()");
         plugin.open(dataDirectory, logDirectory);
+        for (Map.Entry<Blob, Long> entry : synced.entrySet()) {
+            Blob blob = entry.getKey();
+            long length = (blob.isLog() ? plugin.log() : plugin.snapshots()).length(blob.name());
+            if (length < entry.getValue()) {
+                throw new AssertionError("synced bytes must survive close() and open(), but " + blob.name() + " has "
+                        + length + " of " + entry.getValue() + " bytes");
+            }
+        }
     }
 
     @Override
@@ -154,7 +197,9 @@ final class FaultyByteStorage implements ByteStorage {
         public void sync(String name) throws Exception {
             checkWritable();
             record("sync", name);
+            long length = blobs.length(name);
             blobs.sync(name);
+            synced.put(new Blob(isLog, name), length);
         }
 
         @Override
@@ -167,6 +212,7 @@ final class FaultyByteStorage implements ByteStorage {
             checkWritable();
             record("truncate", name + ", " + length);
             blobs.truncate(name, length);
+            synced.computeIfPresent(new Blob(isLog, name), (blob, before) -> Math.min(before, length));
         }
 
         @Override
@@ -174,12 +220,19 @@ final class FaultyByteStorage implements ByteStorage {
             checkWritable();
             record("delete", name);
             blobs.delete(name);
+            synced.remove(new Blob(isLog, name));
         }
 
         @Override
         public void reclaimSpace() throws Exception {
             record("reclaimSpace", "");
+            Map<Path, String> before = permanentFileKeys();
             blobs.reclaimSpace();
+            permanentFileKeys()
+                    .forEach((file, key) -> assertEquals(
+                            before.getOrDefault(file, key),
+                            key,
+                            "reclaimSpace() has replaced " + file + ", so permanentFiles() must not list it"));
         }
     }
 }

@@ -45,8 +45,18 @@ public abstract class ServedPluginContract {
         return Map.of();
     }
 
-    final MinimalClient newClient(ServerProcess server) throws IOException {
-        return new MinimalClient(connect(server.port()));
+    interface Requests {
+        void send(MinimalClient client) throws IOException;
+    }
+
+    /** Sends requests in a new session. If the connection fails, the test fails with the server's reason. */
+    final void withClient(ServerProcess server, Requests requests) throws IOException {
+        try (MinimalClient client = new MinimalClient(connect(server.port()))) {
+            requests.send(client);
+        } catch (IOException lost) {
+            throw new AssertionError(
+                    "the connection to the server failed with " + lost + ". " + server.failure(), lost);
+        }
     }
 
     /**
@@ -89,7 +99,7 @@ public abstract class ServedPluginContract {
     @Test
     void aServerServesWithItAndEndsInOrder() throws Exception {
         try (ServerProcess server = start()) {
-            try (MinimalClient client = newClient(server)) {
+            withClient(server, client -> {
                 for (int i = 0; i < ZNODES; i++) {
                     client.create("/served-" + i, LogRecords.record(i, i));
                 }
@@ -99,9 +109,9 @@ public abstract class ServedPluginContract {
                 for (int i = 0; i < ZNODES; i++) {
                     assertArrayEquals(LogRecords.record(i, i), client.read("/served-" + i), "the data of /served-" + i);
                 }
-            }
+            });
             whileItServes(server.port());
-            assertEquals(0, server.stop(), "the exit code after a clean shutdown");
+            assertEquals(0, server.stop(), "the exit code after a clean shutdown. " + server.failure());
         }
     }
 }

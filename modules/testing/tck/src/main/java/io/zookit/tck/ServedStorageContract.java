@@ -34,7 +34,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
         }
         try (ServerProcess server = start()) {
             assertWritten(server, written);
-            assertEquals(0, server.stop(), "the exit code after a clean shutdown");
+            assertEquals(0, server.stop(), "the exit code after a clean shutdown. " + server.failure());
         }
         try (ServerProcess server = start()) {
             assertWritten(server, written);
@@ -43,7 +43,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
 
     /** Writes znodes, and kills the server while requests are outstanding. */
     private int writeUntilKilled(ServerProcess server, int before) throws IOException {
-        try (MinimalClient client = newClient(server)) {
+        withClient(server, client -> {
             for (int i = 0; i < WRITES + UNDER_WAY; i++) {
                 int number = before + i;
                 client.create(i < WRITES ? path(number) : "/under-way-" + number, data(number));
@@ -52,16 +52,16 @@ public abstract class ServedStorageContract extends ServedPluginContract {
                 }
             }
             server.kill();
-        }
+        });
         return before + WRITES;
     }
 
     private void assertWritten(ServerProcess server, int count) throws IOException {
-        try (MinimalClient client = newClient(server)) {
+        withClient(server, client -> {
             for (int number = 0; number < count; number++) {
                 assertArrayEquals(data(number), client.read(path(number)), "the data of " + path(number));
             }
-        }
+        });
     }
 
     private static String path(int number) {
@@ -78,10 +78,10 @@ public abstract class ServedStorageContract extends ServedPluginContract {
             try (ServerProcess second = startedOrNot()) {
                 assertFalse(second.isReady(), "two servers have the same data open: the storage has to lock its files");
             }
-            try (MinimalClient client = newClient(first)) {
+            withClient(first, client -> {
                 client.create(path(0), data(0));
                 client.awaitCreated();
-            }
+            });
         }
         try (ServerProcess next = start()) {
             assertWritten(next, 1);

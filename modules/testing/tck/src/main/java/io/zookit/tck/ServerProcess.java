@@ -52,11 +52,16 @@ final class ServerProcess implements AutoCloseable {
 
     private static final String STORAGE = "plugin.storage";
 
+    /** The file in the server's directory to which a failed server writes the cause. */
+    private static final String FAILURE = "failure.txt";
+
+    private final Path home;
     private final Process process;
     private final List<String> output = new ArrayList<>();
     private final int port;
 
-    private ServerProcess(Process process) throws IOException {
+    private ServerProcess(Path home, Process process) throws IOException {
+        this.home = home;
         this.process = process;
         BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
@@ -142,7 +147,7 @@ final class ServerProcess implements AutoCloseable {
                 home.toString()));
         configuration.forEach((key, value) -> command.add(key + "=" + value));
         return new ServerProcess(
-                new ProcessBuilder(command).redirectErrorStream(true).start());
+                home, new ProcessBuilder(command).redirectErrorStream(true).start());
     }
 
     /** Installs the plugin under test, and the other plugins that a server requires, in the server's directory. */
@@ -276,6 +281,17 @@ final class ServerProcess implements AutoCloseable {
         return String.join(System.lineSeparator(), output);
     }
 
+    /** Waits for the server to exit, and describes its fatal failure. A stop request could overtake that failure. */
+    String failure() throws IOException {
+        process.onExit()
+                .completeOnTimeout(process, Deadline.SECONDS, TimeUnit.SECONDS)
+                .join();
+        Path file = home.resolve(FAILURE);
+        return Files.exists(file)
+                ? "The server had stopped:\n" + Files.readString(file)
+                : "The server reported no failure.";
+    }
+
     /** Stops the server gracefully. If it does not exit in time, it is killed and the test fails. */
     int stop() throws IOException {
         try (Deadline deadline = Deadline.kills(process)) {
@@ -328,14 +344,35 @@ final class ServerProcess implements AutoCloseable {
         }
         // Use reflection, because this module is built before the server.
         Class<?> type = Class.forName(SERVER + ".ZookitServer");
-        try (AutoCloseable server = (AutoCloseable)
-                type.getMethod("start", Config.class, PluginSource.class).invoke(null, config.build(), plugins)) {
+        AutoCloseable server = (AutoCloseable)
+                type.getMethod("start", Config.class, PluginSource.class).invoke(null, config.build(), plugins);
+        Thread watcher = new Thread(() -> exitOnFailure(server, home), "failure of the server");
+        watcher.start();
+        try (server) {
             String address = String.valueOf(type.getMethod("connectString").invoke(server));
             System.out.println(READY + address.substring(address.lastIndexOf(':') + 1));
             while (System.in.read() >= 0) {
                 // Keep the server running for the test that started this process.
             }
         }
+        watcher.join();
         System.exit(0);
+    }
+
+    private static void exitOnFailure(Object server, Path home) {
+        try {
+            server.getClass().getMethod("awaitStop").invoke(server);
+        } catch (ReflectiveOperationException failed) {
+            List<String> causes = new ArrayList<>();
+            for (Throwable cause = failed.getCause(); cause != null; cause = cause.getCause()) {
+                causes.add("  " + cause);
+            }
+            try {
+                Files.write(home.resolve(FAILURE), causes);
+            } catch (IOException unwritable) {
+                System.out.println("Cannot record the failure " + causes + ": " + unwritable);
+            }
+            System.exit(1);
+        }
     }
 }

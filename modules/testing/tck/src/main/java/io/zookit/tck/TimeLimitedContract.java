@@ -106,7 +106,9 @@ final class TimeLimitedContract implements InvocationInterceptor {
     /** Returns the failure to report. Skipped tests are passed on. */
     private static Throwable judged(String rule, Throwable failure) {
         if (failure instanceof AssertionError) {
-            return new AssertionError(rule + RecentCalls.reason(failure), failure);
+            // A nested contract also has the interceptor of its enclosing one.
+            String reason = RecentCalls.reason(failure);
+            return reason.startsWith(rule) ? failure : new AssertionError(rule + reason, failure);
         }
         if (failure instanceof IncompleteExecutionException) {
             return failure;

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A byte storage on {@link DiskCalls}, so that the server's formats can be tested on a simulated disk. */
-final class DiskByteStorage implements ByteStorage, BlobStore {
+class DiskByteStorage implements ByteStorage, BlobStore {
     /** An odd size, so that parts end within headers too. */
     private static final int READ_BYTES = 4_099;
 
