@@ -1,12 +1,19 @@
 package io.zookit.kernel.loading;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.module.FindException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds modules that are in the server's library directory but that the server does not use, such as the Java client. A
@@ -17,15 +24,19 @@ import java.util.Set;
  * does not resolve them by default, but libraries require them.
  */
 final class ServerLibraries implements ModuleFinder {
-    private final ModuleFinder beside;
+    private static final Version UNVERSIONED = Version.parse("0");
+
+    private final Optional<Path> directory;
 
     ServerLibraries(ModuleLayer server) {
-        beside = server.configuration()
+        this(server.configuration()
                 .findModule(SpiVersion.MODULE)
                 .flatMap(contracts -> contracts.reference().location())
-                .flatMap(ServerLibraries::directory)
-                .map(directory -> ModuleFinder.of(directory))
-                .orElse(ModuleFinder.of());
+                .flatMap(ServerLibraries::directory));
+    }
+
+    ServerLibraries(Optional<Path> directory) {
+        this.directory = directory;
     }
 
     /** Returns the directory of a module's jar, or empty if the module is not in a jar. */
@@ -40,10 +51,28 @@ final class ServerLibraries implements ModuleFinder {
         if (ofJdk.isPresent()) {
             return ofJdk.filter(module -> module.descriptor().packages().isEmpty());
         }
+        return directory.stream()
+                .flatMap(lib -> jars(lib).stream())
+                .flatMap(jar -> findIn(jar, name).stream())
+                .max(Comparator.comparing(
+                        module -> module.descriptor().version().orElse(UNVERSIONED)));
+    }
+
+    private static List<Path> jars(Path lib) {
+        try (Stream<Path> files = Files.list(lib)) {
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static Optional<ModuleReference> findIn(Path jar, String name) {
         try {
-            return beside.find(name);
-        } catch (FindException mixed) {
-            // The directory holds an application's assorted jars and is not a valid module directory.
+            return ModuleFinder.of(jar).find(name);
+        } catch (FindException noModule) {
+            // Users add jars that are not valid modules. These must not hide the others.
             return Optional.empty();
         }
     }
