@@ -14,9 +14,12 @@ import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -90,6 +93,21 @@ class AssembleIT {
                 Client client = Client.connect(server)) {
             assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
             assertLinesAreReadAtATerminal(made, server);
+        }
+    }
+
+    @Test
+    void aPrivateConfigurationMakesTheArchivesPrivate() throws Exception {
+        Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rw-------");
+        Files.createFile(
+                Files.createDirectories(directory.resolve("conf")).resolve("zoo.cfg"),
+                PosixFilePermissions.asFileAttribute(ownerOnly));
+        try (Running run = assemble(SMALL, "plugin.storage=memory\nplugin.auth=world")) {
+            assertEquals(0, run.exitCode(), run.text());
+        }
+        assertEquals(ownerOnly, Files.getPosixFilePermissions(directory.resolve("made.tar.gz")));
+        if (Files.exists(directory.resolve("made.zip"))) {
+            assertEquals(ownerOnly, Files.getPosixFilePermissions(directory.resolve("made.zip")));
         }
     }
 

@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A distribution that is being assembled.
@@ -90,12 +93,36 @@ record Distribution(Path directory) {
         return process.waitFor() == 0;
     }
 
-    /** Writes the archives beside the directory. */
+    /** Writes the archives beside the directory. They are private if a configuration file is. */
     void archive(Programs programs) throws IOException, InterruptedException {
         String name = String.valueOf(directory.getFileName());
+        boolean restricted = hasPrivateFiles();
+        if (restricted) {
+            // The programs create their files with the default permissions.
+            Files.setPosixFilePermissions(directory.resolveSibling(""), PosixFilePermissions.fromString("rwx------"));
+        }
         programs.run(directory.resolveSibling(""), List.of("tar", "-czf", "./" + name + ".tar.gz", "--", name));
         if (programs.find("zip").isPresent()) {
             programs.run(directory.resolveSibling(""), List.of("zip", "-qr", "./" + name + ".zip", "./" + name));
         }
+        for (Path file : Directories.list(directory.resolveSibling(""))) {
+            if (restricted && Files.isRegularFile(file)) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            }
+        }
+    }
+
+    private boolean hasPrivateFiles() throws IOException {
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return false;
+        }
+        try (Stream<Path> files = Files.walk(directory.resolve("conf"))) {
+            for (Path file : files.toList()) {
+                if (!Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }
