@@ -7,6 +7,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.SavedZnode;
 import io.zookit.tree.QuotaValues;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -220,10 +221,7 @@ final class QuotaCommands {
     private static List<Acl> inheritedAcl(Shell shell) {
         return Client.await(shell.client().accessList(ZnodePath.QUOTA)).entries().stream()
                 // Without the admin permission, password hashes are masked. The creator's identities take their place.
-                .map(entry ->
-                        (entry.id().scheme().equals("digest") && entry.id().id().endsWith(":x"))
-                                ? new Acl(entry.permissions(), new Id("auth", ""))
-                                : entry)
+                .map(entry -> SavedZnode.isMasked(entry) ? new Acl(entry.permissions(), new Id("auth", "")) : entry)
                 .toList();
     }
 
