@@ -219,8 +219,9 @@ final class TreeComparison {
             changed(path, stat, before == null ? deliveredUpTo : before.mzxid());
         }
         // Make the listener list the children again. The listener may hold children that the stream has never seen,
-        // including the children of an earlier znode at this path.
-        if (!complete && (isNew || (before == null && stat.pzxid() > deliveredUpTo))) {
+        // including the children of an earlier znode at this path, and those that an interrupted comparison did not
+        // read.
+        if (!complete && (isNew || stat.pzxid() > deliveredUpTo)) {
             report(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
         }
         known.put(path, stat.czxid(), stat.mzxid());

@@ -170,6 +170,23 @@ class ChangeStreamTest {
     }
 
     @Test
+    void aChildThatAnInterruptedComparisonHadNotReadIsReportedWhenDeleted() {
+        server.knownAfter = Long.MAX_VALUE;
+        ChangeStream stream = new ChangeStream("/a", 3, listener, server);
+        stream.served();
+        // The watch, the refused replay, and the listing of /a.
+        server.answer();
+        server.answer();
+        server.answer();
+        server.cut();
+        server.delete("/a/b");
+        stream.lost(3);
+        stream.served();
+        server.answerAll();
+        expect("missed after 3", "CHILDREN_CHANGED /a 4", "up to date 4");
+    }
+
+    @Test
     void anEventWithoutAZxidHasTheZnodeRead() {
         server.eventsHaveZxids = false;
         server.knownAfter = Long.MAX_VALUE;
