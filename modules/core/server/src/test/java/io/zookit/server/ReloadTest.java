@@ -242,7 +242,7 @@ class ReloadTest {
         start("maxCnxn=3");
         ReloadReport unchanged = reload("maxCnxn=3");
         assertEquals(List.of(), unchanged.errors());
-        assertTrue(unchanged.warnings().toString().contains("maxCnxn=3"), unchanged::toString);
+        assertTrue(unchanged.warnings().toString().contains("maxCnxn=***"), unchanged::toString);
         ReloadReport corrected = reload("maxCnxns=3");
         assertEquals(List.of("maxCnxns: (not set) -> 3"), corrected.applied());
         assertEquals(List.of(), corrected.needRestart());

@@ -204,6 +204,11 @@ final class Duel implements AutoCloseable {
         their.sendPing();
         List<Seen> ourEnd = our.answers();
         List<Seen> theirEnd = their.answers();
+        // Apache ZooKeeper may answer pings until its close of the old connection takes effect.
+        for (int i = 0; i < PINGS_MAX && their.isOpen(); i++) {
+            their.sendPing();
+            theirEnd = their.answers();
+        }
         our.close();
         their.close();
         compare(step, ourEnd, theirEnd);
