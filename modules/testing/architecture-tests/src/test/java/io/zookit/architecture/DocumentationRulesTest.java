@@ -19,6 +19,7 @@ class DocumentationRulesTest {
     private static final Path ROOT = SourceTree.root();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
     private static final Pattern DOCS_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+    private static final String POINTER = "This page has moved";
     private static final Pattern NAMED =
             Pattern.compile("`((?:docs|deploy|modules|plugins|templates)/[\\w./-]+\\.\\w+)`");
 
@@ -76,11 +77,19 @@ class DocumentationRulesTest {
         assertLeadsTo("configuration.md", "configuration");
         assertLeadsTo("public-api.md", "compatibility");
         assertLeadsTo("runbook.md", "credentials", "quorum-lost");
+        assertLeadsTo("running.md", "start-and-stop");
+        assertLeadsTo("security.md", "what-is-open-by-default", "tls-for-clients", "sasl-for-clients");
+        assertLeadsTo("writing-an-auth-plugin.md", "writing-an-authentication-plugin");
     }
 
     private static void assertLeadsTo(String name, String... headings) {
         Path page = ROOT.resolve("docs").resolve(name);
-        assertTrue(anchors(page).containsAll(List.of(headings)), () -> name + " does not lead to " + List.of(headings));
+        String text = SourceTree.textOf(page);
+        List<String> found = new ArrayList<>(anchors(page));
+        if (text.startsWith(POINTER)) {
+            LINK.matcher(text).results().forEach(link -> found.addAll(anchors(page.resolveSibling(link.group(1)))));
+        }
+        assertTrue(found.containsAll(List.of(headings)), () -> name + " does not lead to " + List.of(headings));
     }
 
     /** Reason: a message that names a missing page does not help. */
@@ -120,7 +129,9 @@ class DocumentationRulesTest {
         String index = SourceTree.textOf(docs.resolve("README.md"));
         for (Path page : TrackedFiles.below(docs, ".md")) {
             String name = docs.relativize(page).toString().replace('\\', '/');
-            if (!name.equals("README.md") && !index.contains("](" + name + ")")) {
+            if (!SourceTree.textOf(page).startsWith(POINTER)
+                    && !name.equals("README.md")
+                    && !index.contains("](" + name + ")")) {
                 violations.add("docs/README.md does not link to " + name);
             }
         }
