@@ -23,7 +23,7 @@ final class LinkOutput {
     private static final int WAITING_MAX = 1 << 24;
 
     /** The maximum payload that the event loop writes itself in one cycle. Larger output goes to the writer thread. */
-    private static final int PROMPT_BYTES_MAX = 64 << 10;
+    private static final int DIRECT_BYTES_MAX = 64 << 10;
 
     private final PeerStream stream;
     private final LinkedBlockingQueue<Piece> pieces = new LinkedBlockingQueue<>();
@@ -35,7 +35,7 @@ final class LinkOutput {
     private final AtomicLong waitingBytes = new AtomicLong();
 
     /** The encoding buffer for packets that the event loop writes itself. */
-    private final JuteWriter prompt = new JuteWriter(1 << 10);
+    private final JuteWriter direct = new JuteWriter(1 << 10);
 
     private List<QuorumMessage> cycle = new ArrayList<>();
     private long cycleBytes;
@@ -102,9 +102,9 @@ final class LinkOutput {
         }
         int packets = cycle.size();
         Piece rest = new Piece.Packets(cycle);
-        if (stream.isPrompt() && cycleBytes <= PROMPT_BYTES_MAX && unwritten.get() == 0) {
-            ByteBuffer left = writeNow();
-            if (!left.hasRemaining()) {
+        if (stream.isNonBlocking() && cycleBytes <= DIRECT_BYTES_MAX && unwritten.get() == 0) {
+            ByteBuffer left = encodeCycle();
+            if (stream.writeNow(left)) {
                 cycle.clear();
                 cycleBytes = 0;
                 return true;
@@ -123,14 +123,12 @@ final class LinkOutput {
         return fits;
     }
 
-    private ByteBuffer writeNow() throws IOException {
-        prompt.clear();
+    private ByteBuffer encodeCycle() {
+        direct.clear();
         for (QuorumMessage message : cycle) {
-            QuorumCodec.write(prompt, message);
+            QuorumCodec.write(direct, message);
         }
-        ByteBuffer bytes = prompt.toByteBuffer();
-        stream.writeNow(bytes);
-        return bytes;
+        return direct.toByteBuffer();
     }
 
     /** Queues a bulk transfer after all earlier output. Call {@link #endCycle} first. */

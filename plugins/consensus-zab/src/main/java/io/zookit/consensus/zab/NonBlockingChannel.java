@@ -94,11 +94,15 @@ final class NonBlockingChannel implements Closeable {
                 ByteBuffer source = ByteBuffer.wrap(bytes, offset, length);
                 writeNow(source);
                 while (source.hasRemaining()) {
-                    await(writable, 0);
+                    awaitWritable();
                     writeNow(source);
                 }
             }
         };
+    }
+
+    void awaitWritable() throws IOException {
+        await(writable, 0);
     }
 
     private void await(Selector selector, int timeoutMillis) throws IOException {

@@ -75,5 +75,6 @@ final class PacketOutput extends OutputStream implements TransferOutput {
             out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
             writer.clear();
         }
+        out.flush();
     }
 }

@@ -147,12 +147,12 @@ final class PeerAuthenticator {
         String other = "server " + serverId;
         socket.setSoTimeout(answerMillis);
         try {
-            SSLSocket secure = tls.dialed(socket, peerAddresses.hosts(serverId));
+            RedirectableSocket below = new RedirectableSocket(socket);
+            SSLSocket secure = tls.dialed(below, peerAddresses.hosts(serverId));
             secure.setSoTimeout(0);
             // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
             // side, so a rejection appears only at the first read.
-            return new PeerStream(
-                    socket, secure, new PeerInputBuffer(new Judged(secure.getInputStream(), socket, other)));
+            return PeerStream.encrypted(below, secure, new RejectionReporter(secure.getInputStream(), socket, other));
         } catch (IOException refused) {
             throw reportFailure(socket, other, refused);
         }
@@ -177,15 +177,16 @@ final class PeerAuthenticator {
                 throw new IOException(reason);
             }
             socket.setSoTimeout(0);
-            return new PeerStream(socket, socket, intake);
+            return PeerStream.plain(socket, intake);
         }
         socket.setSoTimeout(answerMillis);
         try {
             byte[] begun = new byte[intake.unread().remaining()];
             intake.unread().get(begun);
-            SSLSocket secure = tls.accepted(socket, begun, peerAddresses.hosts());
+            RedirectableSocket below = new RedirectableSocket(socket);
+            SSLSocket secure = tls.accepted(below, begun, peerAddresses.hosts());
             secure.setSoTimeout(0);
-            return new PeerStream(socket, secure, new PeerInputBuffer(secure.getInputStream()));
+            return PeerStream.encrypted(below, secure, secure.getInputStream());
         } catch (IOException refused) {
             throw reportFailure(socket, "the other server", refused);
         }
@@ -239,12 +240,12 @@ final class PeerAuthenticator {
     }
 
     /** An input stream that reports a TLS failure before the first successful read as a rejected handshake. */
-    private final class Judged extends FilterInputStream {
+    private final class RejectionReporter extends FilterInputStream {
         private final Socket socket;
         private final String other;
         private boolean accepted;
 
-        Judged(InputStream in, Socket socket, String other) {
+        RejectionReporter(InputStream in, Socket socket, String other) {
             super(in);
             this.socket = socket;
             this.other = other;

@@ -1,12 +1,16 @@
 package io.zookit.consensus.zab;
 
+import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Objects;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,63 +23,82 @@ import org.slf4j.LoggerFactory;
 final class PeerStream implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerStream.class);
 
+    private static final int TLS_READ_BYTES = 64 << 10;
+
     private final Socket socket;
+
+    /** The TLS socket, or the TCP socket itself for plaintext. */
     private final Socket dataSocket;
+
+    /** The socket below the TLS socket, or {@code null} for plaintext. */
+    private final @Nullable RedirectableSocket belowTls;
+
     private final PeerInputBuffer intake;
     private final OutputStream output;
     private final @Nullable NonBlockingChannel channel;
 
-    /**
-     * Creates a blocking stream.
-     *
-     * @param socket the TCP socket
-     * @param dataSocket the TLS socket layered on the TCP socket, or the TCP socket itself for plaintext
-     * @param intake the bytes read so far, followed by the data socket's input
-     */
-    PeerStream(Socket socket, Socket dataSocket, PeerInputBuffer intake) throws IOException {
+    private PeerStream(
+            Socket socket,
+            Socket dataSocket,
+            @Nullable RedirectableSocket belowTls,
+            PeerInputBuffer intake,
+            OutputStream output,
+            @Nullable NonBlockingChannel channel) {
         this.socket = socket;
         this.dataSocket = dataSocket;
+        this.belowTls = belowTls;
         this.intake = intake;
-        this.output = dataSocket.getOutputStream();
-        this.channel = null;
-    }
-
-    private PeerStream(Socket socket, NonBlockingChannel channel, PeerInputBuffer intake) {
-        this.socket = socket;
-        this.dataSocket = socket;
-        this.intake = intake;
-        this.output = channel.output();
+        this.output = output;
         this.channel = channel;
     }
 
-    /** Returns a plaintext stream. */
+    /** Returns a blocking plaintext stream. */
     static PeerStream plain(Socket socket) throws IOException {
-        return new PeerStream(socket, socket, new PeerInputBuffer(socket.getInputStream()));
+        return plain(socket, new PeerInputBuffer(socket.getInputStream()));
     }
 
-    /**
-     * Returns a replacement for this stream that supports non-blocking writes with {@link #writeNow}. Returns this
-     * stream if it is encrypted or the socket has no channel.
-     */
-    PeerStream prompt() throws IOException {
+    /** @param intake the bytes read so far, followed by the socket's input */
+    static PeerStream plain(Socket socket, PeerInputBuffer intake) throws IOException {
+        return new PeerStream(socket, socket, null, intake, socket.getOutputStream(), null);
+    }
+
+    /** Returns a blocking stream for a TLS socket that is layered on {@code below}, and whose decrypted bytes {@code input} supplies. */
+    static PeerStream encrypted(RedirectableSocket below, SSLSocket secure, InputStream input) throws IOException {
+        return new PeerStream(below.tcp(), secure, below, new PeerInputBuffer(input), secure.getOutputStream(), null);
+    }
+
+    /** Returns a replacement for this stream that supports {@link #writeNow}, or this stream if the socket has no channel. */
+    PeerStream nonBlocking() throws IOException {
         SocketChannel system = socket.getChannel();
-        if (dataSocket != socket || system == null) {
+        if (system == null) {
             return this;
         }
         NonBlockingChannel opened = new NonBlockingChannel(system);
-        return new PeerStream(socket, opened, intake.withSource(opened.input()));
+        if (belowTls == null) {
+            return new PeerStream(socket, socket, null, intake.withSource(opened.input()), opened.output(), opened);
+        }
+        NonBlockingTlsOutput encrypting = new NonBlockingTlsOutput(output, opened);
+        // The TLS socket reads the header and the body of each record separately.
+        belowTls.redirect(new BufferedInputStream(opened.input(), TLS_READ_BYTES), encrypting.records());
+        return new PeerStream(socket, dataSocket, belowTls, intake, encrypting, opened);
     }
 
     /** Returns whether {@link #writeNow} is supported. */
-    boolean isPrompt() {
+    boolean isNonBlocking() {
         return channel != null;
     }
 
-    /** Writes as many bytes as possible without blocking, and advances the position. No other thread may be writing. */
-    void writeNow(ByteBuffer bytes) throws IOException {
-        if (channel != null) {
-            channel.writeNow(bytes);
+    /**
+     * Writes as much of a heap buffer as possible without blocking, and advances the position. No other thread may be writing.
+     *
+     * @return false if the remaining bytes must be written to the {@link #output}, which needs a flush even if there are none
+     */
+    boolean writeNow(ByteBuffer bytes) throws IOException {
+        if (output instanceof NonBlockingTlsOutput encrypting) {
+            return encrypting.writeNow(bytes);
         }
+        Objects.requireNonNull(channel).writeNow(bytes);
+        return !bytes.hasRemaining();
     }
 
     /** Returns the TCP socket, which identifies this connection. */
@@ -109,6 +132,11 @@ final class PeerStream implements Closeable {
     /** Shuts down the output, which the peer sees as the end of the stream. */
     void endOutput() throws IOException {
         dataSocket.shutdownOutput();
+        if (!socket.isOutputShutdown()) {
+            // Sends the close notification of a non-blocking TLS stream.
+            output.flush();
+            socket.shutdownOutput();
+        }
     }
 
     /**

@@ -240,7 +240,11 @@ final class QuorumLinks implements MemberLinks {
         QuorumLink link;
         try {
             link = new QuorumLink(
-                    name, stream.prompt(), clock.wallMillis(), settings.transferMillis(), settings.inputBytesMax());
+                    name,
+                    stream.nonBlocking(),
+                    clock.wallMillis(),
+                    settings.transferMillis(),
+                    settings.inputBytesMax());
         } catch (IOException e) {
             LOG.warn("Cannot use the quorum connection to {}: {}", stream.peer(), e.getMessage());
             stream.close();

@@ -1,8 +1,11 @@
 package io.zookit.consensus.zab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import io.zookit.spi.PeerSockets;
 import io.zookit.wire.QuorumCodec;
 import io.zookit.wire.QuorumMessage;
@@ -11,11 +14,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@ParameterizedClass
+@ValueSource(strings = {"plaintext", "TLSv1.2", "TLSv1.3"})
 class LinkOutputTest {
     private static final int TXN_BYTES = 50_000;
 
@@ -26,11 +38,36 @@ class LinkOutputTest {
     private final Socket learner;
     private final LinkOutput output;
 
-    LinkOutputTest() throws IOException {
+    LinkOutputTest(String protocol) throws Exception {
         port = sockets.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        learner = sockets.dial((InetSocketAddress) port.getLocalSocketAddress(), 10_000);
-        leader = PeerStream.plain(port.accept()).prompt();
+        Socket dialed = sockets.dial((InetSocketAddress) port.getLocalSocketAddress(), 10_000);
+        if (protocol.equals("plaintext")) {
+            learner = dialed;
+            leader = PeerStream.plain(port.accept()).nonBlocking();
+        } else {
+            SSLSocketFactory tls = selfSigned(protocol);
+            RedirectableSocket below = new RedirectableSocket(port.accept());
+            SSLSocket accepted = (SSLSocket) tls.createSocket(below, null, true);
+            SSLSocket client = (SSLSocket) tls.createSocket(dialed, "leader", 0, true);
+            threads.start("handshake", client::getSession);
+            accepted.startHandshake();
+            assertEquals(protocol, client.getSession().getProtocol());
+            learner = client;
+            leader = PeerStream.encrypted(below, accepted, accepted.getInputStream())
+                    .nonBlocking();
+        }
         output = new LinkOutput(leader);
+    }
+
+    private static SSLSocketFactory selfSigned(String protocol) throws Exception {
+        X509Bundle bundle = new CertificateBuilder()
+                .ecp256()
+                .subject("CN=leader")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+        SSLContext context = SSLContext.getInstance(protocol);
+        context.init(bundle.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {bundle.toTrustManager()}, null);
+        return context.getSocketFactory();
     }
 
     @AfterEach
@@ -83,6 +120,38 @@ class LinkOutputTest {
         assertEquals(-1, learner.getInputStream().read());
         assertEquals(0, output.waiting());
         assertEquals(0, output.waitingBytes());
+    }
+
+    /** With TLS, the last packet may be encrypted but unsent, and the reader thread responds to a key update behind it. */
+    @Test
+    void aFullSocketBlocksNoReadAndLosesNoPacket() throws Exception {
+        long sent = 0;
+        while (output.waiting() == 0) {
+            output.add(new QuorumMessage.Proposal(++sent, new byte[10_000]));
+            assertTrue(output.endCycle());
+        }
+        if (learner instanceof SSLSocket tls && tls.getSession().getProtocol().equals("TLSv1.3")) {
+            tls.startHandshake();
+        }
+        learner.getOutputStream().write(7);
+        assertEquals(7, leader.intake().need(1).get());
+
+        threads.start("writer", this::write);
+        PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
+        for (long zxid = 1; zxid <= sent; zxid++) {
+            assertEquals(zxid, zxid(intake));
+        }
+        output.add(new QuorumMessage.Proposal(++sent, new byte[1 << 20]));
+        assertTrue(output.endCycle());
+        assertEquals(sent, zxid(intake));
+        output.finish();
+        assertEquals(-1, learner.getInputStream().read());
+    }
+
+    @Test
+    void aReadTimesOut() throws Exception {
+        leader.readTimeoutMillis(1);
+        assertThrows(SocketTimeoutException.class, leader.intake()::more);
     }
 
     private void write() {
