@@ -143,6 +143,10 @@ class SnapshotStreamIT {
 
             String answer = restore(leader, snapshot);
             assertTrue(answer.endsWith("\"error\" : null\n}"), answer);
+            String metrics = HTTP.send(command(leader, "monitor").build(), BodyHandlers.ofString())
+                    .body();
+            assertTrue(metrics.contains("\"cnt_restore_time\" : 1,"), metrics);
+            assertTrue(metrics.contains("\"restore_error_count\" : 1,"), metrics);
             for (Member member : ensemble.members()) {
                 ZooKeeper client = connect(member.connectString());
                 client.sync("/", (code, path, context) -> {}, null);

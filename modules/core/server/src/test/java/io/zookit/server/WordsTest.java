@@ -3,12 +3,15 @@ package io.zookit.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.OpCode;
 import io.zookit.status.FourLetterClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +63,40 @@ class WordsTest {
             String response =
                     sendCommand(server, "mntr").replaceFirst("(?s).*\nzk_sum_app_read_per_namespace\t(\\d+)\n.*", "$1");
             assertEquals(length + 4 + 68, Integer.parseInt(response), "the data with its length, and the stat");
+        }
+    }
+
+    @Test
+    void eachKindOfWatchEventHasItsOwnMetric() throws IOException {
+        try (TestServer server = TestServer.start(directory);
+                RawClient client = RawClient.open(server.address())) {
+            for (String path : List.of("/a", "/b", "/c")) {
+                client.exists(path, true);
+                client.create(path, "", 0);
+            }
+            for (String path : List.of("/a", "/b")) {
+                client.exists(path, true);
+                client.setData(path, "1234", -1);
+            }
+            client.exists("/a", true);
+            client.call(OpCode.DELETE, body -> {
+                body.writeString("/a");
+                body.writeInt(-1);
+            });
+
+            String metrics = sendCommand(server, "mntr");
+            Map.of(
+                            "sum_node_created_watch_count",
+                            3,
+                            "sum_node_changed_watch_count",
+                            2,
+                            "sum_node_deleted_watch_count",
+                            1,
+                            "sum_a_write_per_namespace",
+                            10,
+                            "cnt_fsynctime",
+                            7)
+                    .forEach((name, value) -> assertTrue(metrics.contains("zk_" + name + "\t" + value + "\n"), name));
         }
     }
 

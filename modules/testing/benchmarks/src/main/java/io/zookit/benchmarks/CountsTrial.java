@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Measures counts that depend little on the speed of the machine, so that a short run shows a small regression.
  *
  * <p>It needs Linux. The counts of an ensemble are the totals of its members, except for the classes, which are those
- * of a follower. Classes are counted once the server has served a session and has been idle for 8 s, and wakeups for 5
+ * of a follower. Classes are counted once the server has served a session and has been idle for 13 s, and wakeups for 5
  * s without clients. Each round sends 20,000 reads or 2,000 writes with one request in flight, and otherwise 100,000.
  *
  * <p>Context switches repeat only on an otherwise idle machine. The counts of pipelined requests vary with the batch
@@ -23,8 +23,8 @@ final class CountsTrial {
     /** Counts repeat best with one request in flight, because nothing is batched. */
     static final List<Scenario> SCENARIOS = Scenario.parseAll("get-100-1x1,set-100-1x1,set-100");
 
-    /** Covers the work that follows a startup, such as the registration of JMX beans. */
-    private static final Duration SETTLING = Duration.ofSeconds(8);
+    /** Covers the work that follows a startup, such as the registration of JMX beans and the release of the startup's heap. */
+    private static final Duration SETTLING = Duration.ofSeconds(13);
 
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final Duration WARM_UP = Duration.ofSeconds(6);
