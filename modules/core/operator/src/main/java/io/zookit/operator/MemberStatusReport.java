@@ -80,6 +80,7 @@ record MemberStatusReport(
         List<String> failures = options.machine().readinessFailures();
         status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
         facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
+        status.set(Field.PURGE_FAILING, facts.snapshots().isPurgeFailing() ? true : null);
         long heapLimit = heap.dataLimitBytes();
         if (heapLimit != 0) {
             status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);

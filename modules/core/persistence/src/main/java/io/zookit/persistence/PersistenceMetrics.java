@@ -10,4 +10,7 @@ public interface PersistenceMetrics {
 
     /** Records the time of the oldest state in the history, in milliseconds since 1970, or -1 if it is unknown. */
     void historyStart(long millis);
+
+    /** Records whether purging has failed repeatedly since its last success. */
+    void purgeFailing(boolean failing);
 }

@@ -7,6 +7,7 @@ import io.zookit.spi.storage.StorageInventory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +22,9 @@ public final class Purger {
     private static final Logger LOG = LoggerFactory.getLogger(Purger.class);
     private static final long INTERVAL_MILLIS = 5_000;
 
+    /** A single failure is not reported, because another process may have purged the same files. */
+    private static final int FAILURES_TO_REPORT = 2;
+
     private final Storage storage;
     private final RetentionPolicy policy;
     private final ServerClock clock;
@@ -31,6 +35,8 @@ public final class Purger {
 
     private final SnapshotVerifier verifier;
     private final HistoryStart historyStart;
+    private final AtomicLong deletionFailures = new AtomicLong();
+    private final AtomicLong reclaimFailures = new AtomicLong();
 
     private volatile boolean failing;
 
@@ -160,15 +166,30 @@ public final class Purger {
         // A repair may have replaced the storage, so the inventory is not kept.
         StorageInventory files = storage.inventory().orElse(null);
         if (files != null) {
-            purgeByPlan(files, afterSnapshot);
+            countFailures(deletionFailures, () -> purgeByPlan(files, afterSnapshot));
         } else if (afterSnapshot) {
-            purgeByCount(policy.snapshots());
+            countFailures(deletionFailures, () -> purgeByCount(policy.snapshots()));
         }
     }
 
     /** May take long, so it runs neither under the purge lock nor on the snapshot thread. */
     private void reclaimSpace() {
-        storage.inventory().ifPresent(StorageInventory::reclaimSpace);
+        storage.inventory().ifPresent(files -> countFailures(reclaimFailures, files::reclaimSpace));
+    }
+
+    /** Runs a step, and updates the number of its consecutive failures. */
+    private void countFailures(AtomicLong failures, Runnable step) {
+        try {
+            step.run();
+            failures.set(0);
+        } catch (CancellationException postponed) {
+            throw postponed;
+        } catch (RuntimeException failure) {
+            failures.incrementAndGet();
+            throw failure;
+        } finally {
+            metrics.purgeFailing(Math.max(deletionFailures.get(), reclaimFailures.get()) >= FAILURES_TO_REPORT);
+        }
     }
 
     /** Reads the disk without the purge lock, because a role change waits for that lock. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -39,8 +40,15 @@ class SnapshotWriteJobTest {
 
         @Override
         public void historyStart(long millis) {}
+
+        @Override
+        public void purgeFailing(boolean failing) {
+            purgeFailing = failing;
+        }
     };
     private boolean logged = true;
+    private boolean purgeFailing;
+    private boolean deletable;
 
     /** Answers the named calls, and does nothing for all others. */
     private <T> T of(Class<T> type, Map<String, Supplier<Object>> answers) {
@@ -109,6 +117,62 @@ class SnapshotWriteJobTest {
             return of(JobRunner.Worker.class, Map.of());
         });
         assertTrue(calls.contains("reclaimSpace"), calls::toString);
+    }
+
+    @Test
+    void repeatedFailureToReclaimIsReportedUntilItSucceeds() {
+        StorageInventory inventory = of(
+                StorageInventory.class,
+                Map.of("logFiles", List::of, "logBytes", List::of, "reclaimSpace", this::delete));
+        Purger purger = purger(Optional.of(inventory), Map.of("zxids", List::of));
+        JobRunner.Job periodic = periodicJob(purger);
+        assertTrue(periodic.work() > 0);
+        assertFalse(purgeFailing);
+        assertTrue(periodic.work() > 0);
+        purger.afterSnapshot();
+        assertTrue(purgeFailing);
+        deletable = true;
+        assertTrue(periodic.work() > 0);
+        assertFalse(purgeFailing);
+    }
+
+    @Test
+    void repeatedFailureToDeleteOutlastsRunsThatDeleteNothing() {
+        Purger purger = purger(Optional.empty(), Map.of("zxids", () -> List.of(ZXID), "retain", this::delete));
+        purger.afterSnapshot();
+        assertFalse(purgeFailing);
+        purger.afterSnapshot();
+        assertTrue(periodicJob(purger).work() > 0);
+        assertTrue(purgeFailing);
+        deletable = true;
+        purger.afterSnapshot();
+        assertFalse(purgeFailing);
+    }
+
+    private Object delete() {
+        return deletable ? ZXID : fail();
+    }
+
+    private Purger purger(Optional<StorageInventory> inventory, Map<String, Supplier<Object>> snapshots) {
+        Storage storage = of(
+                Storage.class,
+                Map.of(
+                        "inventory",
+                        () -> inventory,
+                        "snapshots",
+                        () -> of(SnapshotStore.class, snapshots),
+                        "freeSpace",
+                        () -> FreeSpace.shared(1L << 40)));
+        return new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics);
+    }
+
+    private JobRunner.Job periodicJob(Purger purger) {
+        List<JobRunner.Job> jobs = new ArrayList<>();
+        purger.start((role, job) -> {
+            jobs.add(job);
+            return of(JobRunner.Worker.class, Map.of());
+        });
+        return jobs.get(0);
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A resource of a member that is exhausted or nearly so, a plugin that is not ready, or settings that differ. A member reports its alarms even if it withholds the figures
+ * A resource of a member that is exhausted or nearly so, a plugin that is not ready, a failing purge, or settings that differ. A member reports its alarms even if it withholds the figures
  * behind them. Earlier builds report only the figures.
  */
 enum Alarm {
@@ -20,7 +20,8 @@ enum Alarm {
     CERTIFICATE_EXPIRING,
     PLUGIN_NOT_READY,
     SETTINGS_DIFFER,
-    LINES_NOT_APPLIED;
+    LINES_NOT_APPLIED,
+    PURGE_FAILING;
 
     private static final long DISK_HEADROOM_BYTES_MIN = 64 << 20;
 
@@ -59,6 +60,7 @@ enum Alarm {
             case CERTIFICATE_EXPIRING -> isBelow(report, Field.RENEWAL_SECONDS, 1);
             case SETTINGS_DIFFER -> report.text(Field.DIFFERING_SETTINGS) != null;
             case LINES_NOT_APPLIED -> report.text(Field.UNAPPLIED_LINES) != null;
+            case PURGE_FAILING -> report.text(Field.PURGE_FAILING) != null;
             case PLUGIN_NOT_READY -> report.text(Field.READINESS_FAILURES) != null;
         };
     }

@@ -151,6 +151,9 @@ final class Findings {
             found.add(
                     Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
         }
+        if (Alarm.PURGE_FAILING.isRaised(report)) {
+            found.add("cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
+        }
         if (isUndersized(member, leader)) {
             found.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
         } else if (Alarm.HEAP_LOW.isRaised(report)) {

@@ -85,6 +85,8 @@ public final class MemberStatus {
         ALARMS_UNKNOWN,
         /** The age of the oldest state that the member's history can show. */
         HISTORY_SECONDS,
+        /** Present while the member repeatedly fails to delete old snapshots or log files. */
+        PURGE_FAILING,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
         TRANSFER,
         /** The keys that must be equal on all members and are not, with the members that differ from this one. */

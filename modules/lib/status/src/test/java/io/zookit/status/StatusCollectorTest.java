@@ -543,6 +543,17 @@ class StatusCollectorTest {
     }
 
     @Test
+    void failingPurgeIsAProblemEvenIfTheDetailsAreWithheld() throws InterruptedException {
+        healthy();
+        MemberStatus details =
+                serving(3, "follower").set(Field.PURGE_FAILING, true).build();
+        zookit("zk3:2181", restricted(3, "follower").conditions(details));
+        EnsembleStatus status = collect("zk1");
+        assertEquals(Health.DEGRADED, status.health());
+        assertTrue(status.problems().get(0).startsWith("Server 3 cannot purge"), status.problems()::toString);
+    }
+
+    @Test
     void withoutTheMembershipOnlyThreeAddressesShowAnOutage() throws InterruptedException {
         zookit("zk1:2181", restricted(1, null).set(Field.STATE, "leaderless").set(Field.ALARMS, ""));
         assertEquals(Health.UNKNOWN, collect("zk1").health());

@@ -17,6 +17,7 @@ public final class SnapshotStatistics implements PersistenceMetrics, MetricRegis
     private final AtomicLong failures = new AtomicLong();
     private volatile SnapshotAt newest;
     private volatile long historyStartMillis = -1;
+    private volatile boolean purgeFailing;
 
     /** @param recovered the snapshot that the startup has loaded */
     public SnapshotStatistics(ServerContext server, SnapshotAt recovered) {
@@ -50,6 +51,15 @@ public final class SnapshotStatistics implements PersistenceMetrics, MetricRegis
     @Override
     public void historyStart(long millis) {
         historyStartMillis = millis;
+    }
+
+    @Override
+    public void purgeFailing(boolean failing) {
+        purgeFailing = failing;
+    }
+
+    public boolean isPurgeFailing() {
+        return purgeFailing;
     }
 
     @Override
