@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.StartException;
+import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
@@ -34,10 +35,8 @@ final class ConvertedSource {
         if (ownership.withData().isEmpty()
                 && ownership.owner().isEmpty()
                 && ownership.paths(StoredData.MAPDB).isEmpty()) {
-            throw new DataDirectoryException(
-                    "the data that was converted from " + source + " is missing. Restore it, or mount its volume."
-                            + " To return to the state before the conversion, move those files back to version-2, also in dataLogDir."
-                            + " To start empty, delete " + RollbackMarker.in(config.dataDir()) + ".");
+            throw new DataDirectoryException("the data that was converted from " + source
+                    + " is missing. Restore it, or mount its volume." + remedy(config));
         }
         if (source.endsWith(StoredData.APACHE_FOLDER)
                 && wasWrittenLater(
@@ -47,6 +46,15 @@ final class ConvertedSource {
                             + " To keep those writes, move the converted data away, and move that directory back, also in dataLogDir."
                             + " To lose them, move it out of dataDir.");
         }
+    }
+
+    /** With the old files, a member would vote as if it had never acknowledged the later writes. */
+    private static String remedy(Config config) {
+        Path marker = RollbackMarker.in(config.dataDir());
+        return IntegritySettings.of(config).members() > 1
+                ? " To copy the data from the other members instead, delete " + marker + "."
+                : " To return to the state before the conversion, move those files back to version-2, also in dataLogDir. To start empty, delete "
+                        + marker + ".";
     }
 
     /** The time of a file changes when it is copied, and that of a transaction comes from another clock, so both must agree. */

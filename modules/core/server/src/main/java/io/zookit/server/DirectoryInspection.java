@@ -202,6 +202,12 @@ final class DirectoryInspection {
         List<String> warnings = new ArrayList<>(UnencodedData.warnings(config));
         Path apache = config.dataDir().resolve(StoredData.APACHE_FOLDER);
         List<Path> own = ownership.paths(selected);
+        if (selected.equals(StoredData.FILES) && lacksLog(apache)) {
+            warnings.add(
+                    apache + " has snapshots, but " + config.dataLogDir()
+                            + " has no transaction log, so any writes after the newest snapshot are missing."
+                            + " If ZooKeeper had a separate dataLogDir, set that key or mount its volume before clients connect");
+        }
         if (own.isEmpty() || own.stream().anyMatch(path -> path.endsWith(StoredData.APACHE_FOLDER))) {
             return warnings;
         }
@@ -215,5 +221,16 @@ final class DirectoryInspection {
                     + " away; a rollback does not need them");
         }
         return warnings;
+    }
+
+    /** Apache ZooKeeper does not record where its log is. This is no error, because a restored snapshot has no log either. */
+    private boolean lacksLog(Path apache) throws IOException {
+        for (Path folder : ownership.paths(StoredData.FILES)) {
+            StoredData data = new StoredData(folder, 0);
+            if (!Files.isReadable(folder) || data.hasLog() || data.hasValues()) {
+                return false;
+            }
+        }
+        return Files.isDirectory(apache) && !new StoredData(apache, 0).files().isEmpty();
     }
 }

@@ -3,12 +3,17 @@ package io.zookit.storage;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.DirectorySync;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Changes directories, durably unless a method states otherwise. */
@@ -64,6 +69,25 @@ public final class Directories {
             return data.toAbsolutePath().normalize().equals(log.toAbsolutePath().normalize())
                     ? List.of(data)
                     : List.of(data, log);
+        }
+    }
+
+    /**
+     * Returns whether a directory on a writable volume is a mount point. A bind mount may have the device number of its parent. But a rename across mounts is refused even before the file is
+     * looked up, so renaming a file that does not exist shows the boundary.
+     */
+    public static boolean isMountPoint(Path directory) throws IOException {
+        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        String absent = "absent-" + UUID.randomUUID();
+        try {
+            Files.move(directory.resolve(absent), directory.resolveSibling(absent), StandardCopyOption.ATOMIC_MOVE);
+            return false;
+        } catch (AtomicMoveNotSupportedException otherMount) {
+            return true;
+        } catch (NoSuchFileException | AccessDeniedException sameMount) {
+            return false;
         }
     }
 }

@@ -76,6 +76,18 @@ public final class StorageResolver {
         boolean hasNoOtherPlace = !Files.isWritable(config.dataLogDir())
                 && Files.isWritable(config.dataLogDir().resolve(StoredData.APACHE_FOLDER))
                 && ownership.paths(StoredData.MAPDB).isEmpty();
-        return hasNoOtherPlace ? StoredData.FILES : StoredData.MAPDB;
+        return (hasNoOtherPlace || !separateApacheFolders(config).isEmpty()) ? StoredData.FILES : StoredData.MAPDB;
+    }
+
+    /** Returns each {@code version-2} that is a symbolic link or a mount point, whose volume any other storage would not use. */
+    public static List<Path> separateApacheFolders(Config config) throws IOException {
+        List<Path> separate = new ArrayList<>();
+        for (Path directory : Directories.of(config)) {
+            Path folder = directory.resolve(StoredData.APACHE_FOLDER);
+            if (Files.isSymbolicLink(folder) || (Files.isWritable(folder) && Directories.isMountPoint(folder))) {
+                separate.add(folder);
+            }
+        }
+        return separate;
     }
 }

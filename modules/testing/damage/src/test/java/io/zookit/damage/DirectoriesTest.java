@@ -1,6 +1,7 @@
 package io.zookit.damage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -299,6 +300,59 @@ class DirectoriesTest {
             assertEquals(
                     Optional.of("mapdb"), StorageOwnership.read(server.config()).exclusiveOwner());
             assertThrows(IOException.class, () -> readByZooKeeper(server));
+        }
+    }
+
+    @Test
+    void anEmptyServerUsesTheVolumeThatWasPreparedForZooKeeper() throws IOException {
+        Server server = new Server(directory, Layout.FILES).set(KEY, null);
+        Path volume = Files.createDirectory(directory.resolve("volume"));
+        Files.createSymbolicLink(Files.createDirectories(server.dataDir).resolve("version-2"), volume);
+        write(server);
+        assertTrue(Files.notExists(server.dataDir.resolve("mapdb-1")));
+        assertEquals(znodes.count(), readByZooKeeper(server));
+        server.convertFrom("files").expect(0, "the converted data is outside it");
+        write(server);
+    }
+
+    @Test
+    void snapshotsOfZooKeeperWithoutALogStartWithAWarning() throws IOException {
+        String warning = "has no transaction log";
+        Server server = new Server(directory, Layout.FILES);
+        try (server) {
+            znodes.write(server.start(), 3);
+            server.takeSnapshot();
+        }
+        keepOnly(server, "(snapshot|log)\\..*");
+        assertFalse(server.tool("check-config").output().contains(warning));
+        keepOnly(server, "snapshot\\..*");
+        server.tool("check-config").expect(0, warning);
+        write(server);
+        assertFalse(server.tool("check-config").output().contains(warning));
+    }
+
+    private static void keepOnly(Server server, String names) throws IOException {
+        for (Path root : Directories.of(server.config())) {
+            for (Path file : Directories.list(root.resolve("version-2"))) {
+                if (!file.getFileName().toString().matches(names)) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aMemberWithoutItsConvertedDataIsNotAdvisedToUseTheSource() throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, Layout.FILES, 3)) {
+            ensemble.start(1, 2, 3);
+            Server member = ensemble.server(1);
+            znodes.write(member, 3);
+            member.stop();
+            member.set(KEY, null).convertFrom("files").expect(0, "compared");
+            rename(member, "mapdb-1", "lost");
+            assertRefused(member, "To copy the data from the other members");
+            Files.delete(RollbackMarker.in(member.dataDir));
+            znodes.assertComplete(member.start());
         }
     }
 }

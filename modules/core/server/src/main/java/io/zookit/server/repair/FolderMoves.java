@@ -6,12 +6,10 @@ import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -21,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -101,26 +98,9 @@ final class FolderMoves {
 
     /** A symbolic link stays too, because the new data would otherwise be on another volume. */
     static boolean staysInPlace(Path path) throws IOException {
-        return Files.isSymbolicLink(path) || !Files.isWritable(path.resolveSibling("")) || isMountPoint(path);
-    }
-
-    /**
-     * A bind mount may have the device number of its parent. But a rename across mounts is refused even before the file is
-     * looked up, so renaming a file that does not exist shows the boundary.
-     */
-    private static boolean isMountPoint(Path directory) throws IOException {
-        if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return false;
-        }
-        String absent = "absent-" + UUID.randomUUID();
-        try {
-            Files.move(directory.resolve(absent), directory.resolveSibling(absent), StandardCopyOption.ATOMIC_MOVE);
-            return false;
-        } catch (AtomicMoveNotSupportedException otherMount) {
-            return true;
-        } catch (NoSuchFileException | AccessDeniedException sameMount) {
-            return false;
-        }
+        return Files.isSymbolicLink(path)
+                || !Files.isWritable(path.resolveSibling(""))
+                || Directories.isMountPoint(path);
     }
 
     /** Returns where a path has been set aside under a name, if that move is complete. */

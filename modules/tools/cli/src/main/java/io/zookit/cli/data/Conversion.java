@@ -23,6 +23,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageResolver;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import io.zookit.storage.StoredExtent;
@@ -195,7 +196,7 @@ final class Conversion {
         }
     }
 
-    private void finish(DataReplacement replacement) {
+    private void finish(DataReplacement replacement) throws IOException {
         // This lets the storage record the final place of its log.
         new DataLocation(target.text(), StorageSelection.withoutWrappers(target.config()))
                 .openForWriting(context)
@@ -211,6 +212,13 @@ final class Conversion {
                     "WARNING: " + origin.config().dataDir().resolve(StoredData.APACHE_FOLDER)
                             + " will no longer be updated, so backup jobs that copy it will not save the current data."
                             + " Switch them to zkTool.sh backup, and replace ZooKeeper's cleanup job with autopurge.purgeInterval=1");
+        }
+        if (!target.storage().equals(DataLocation.APACHE_STORAGE)) {
+            for (Path folder : StorageResolver.separateApacheFolders(target.config())) {
+                out.println(
+                        "WARNING: " + folder
+                                + " is a mount point or a symbolic link, and the converted data is outside it. Unless its parent is on a persistent volume, convert the data back");
+            }
         }
         UnencodedData.warnings(target.config(), List.of(origin.config(), target.config()))
                 .forEach(warning -> out.println("WARNING: " + warning));
