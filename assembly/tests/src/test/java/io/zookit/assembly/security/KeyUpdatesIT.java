@@ -68,7 +68,7 @@ class KeyUpdatesIT {
                     assertServed(direct, relayed);
                 }
             }
-            // The JDK's socket does not read while it cannot write a response.
+            // The quorum port disconnects the peer, and the election port stops reading.
             for (int port : List.of(quorum, election)) {
                 try (KeyUpdatePeer peer = new KeyUpdatePeer(tls, port)) {
                     assertNotEquals(Outcome.UNLIMITED, peer.requestUpdates(Duration.ofMillis(500)), "port " + port);

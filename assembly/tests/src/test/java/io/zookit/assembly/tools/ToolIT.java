@@ -68,7 +68,7 @@ class ToolIT {
         Path bad = Server.writeConfiguration(directory, 2181, "plugin.storage=rocks", "tickTimes=1", "syncLimit=x");
         String text = run(2, "zkTool.sh", "check-config", bad.toString()).text();
         assertTrue(text.contains("zoo.cfg:7 plugin.storage=rocks"), text);
-        assertTrue(text.contains("zoo.cfg:8 tickTimes=1"), text);
+        assertTrue(text.contains("zoo.cfg:8 tickTimes=***: unknown key"), text);
         assertTrue(text.contains("zoo.cfg:9 syncLimit=x"), text);
         assertTrue(!Files.exists(directory.resolve("data")), "nothing was written");
     }

@@ -5,9 +5,9 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The output of a TLS socket over a {@link NonBlockingChannel}. The TLS socket only appends its records to a buffer, so no thread waits for the
- * peer while it holds that socket's write lock. One thread may write at a time. The reader thread appends responses to key updates, which the next
- * write sends.
+ * The output of a TLS socket over a {@link NonBlockingChannel}. Records that the channel does not accept wait in a buffer for the next write or
+ * flush, so no thread waits for the peer while it holds the TLS socket's write lock. One thread may write at a time, while the reader thread
+ * sends alerts and key updates.
  */
 final class NonBlockingTlsOutput extends OutputStream {
     /** The plaintext that is encrypted at once. The next part waits until the channel has accepted this one. */
@@ -45,6 +45,7 @@ final class NonBlockingTlsOutput extends OutputStream {
             throw new IOException("the peer requests TLS key updates faster than it reads the responses");
         }
         unsent.put(bytes, offset, length);
+        send();
     }
 
     /** Returns whether the channel has accepted all records. */

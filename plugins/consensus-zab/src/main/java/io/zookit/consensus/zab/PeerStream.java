@@ -164,7 +164,7 @@ final class PeerStream implements Closeable {
     }
 
     /**
-     * Closes the TCP socket immediately. Closing the TLS socket would wait for a writer that is blocked on the peer.
+     * Closes the TCP socket immediately. Closing a blocking TLS socket would wait for a writer that is blocked on the peer.
      */
     @Override
     public void close() {

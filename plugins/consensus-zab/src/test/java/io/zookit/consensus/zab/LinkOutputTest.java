@@ -130,11 +130,7 @@ class LinkOutputTest {
             output.add(new QuorumMessage.Proposal(++sent, new byte[10_000]));
             assertTrue(output.endCycle());
         }
-        if (learner instanceof SSLSocket tls && tls.getSession().getProtocol().equals("TLSv1.3")) {
-            tls.startHandshake();
-        }
-        learner.getOutputStream().write(7);
-        assertEquals(7, leader.intake().need(1).get());
+        sendAfterKeyUpdate();
 
         threads.start("writer", this::write);
         PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
@@ -146,6 +142,22 @@ class LinkOutputTest {
         assertEquals(sent, zxid(intake));
         output.finish();
         assertEquals(-1, learner.getInputStream().read());
+    }
+
+    /** A learner writes nothing while it receives a snapshot. */
+    @Test
+    void aLinkThatOnlyReadsSurvivesKeyUpdates() throws Exception {
+        for (int i = 0; i < 2_000; i++) {
+            sendAfterKeyUpdate();
+        }
+    }
+
+    private void sendAfterKeyUpdate() throws IOException {
+        if (learner instanceof SSLSocket tls && tls.getSession().getProtocol().equals("TLSv1.3")) {
+            tls.startHandshake();
+        }
+        learner.getOutputStream().write(7);
+        assertEquals(7, leader.intake().need(1).get());
     }
 
     @Test
