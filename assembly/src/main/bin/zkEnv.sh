@@ -27,8 +27,9 @@ esac
 ZOOKEEPER_PREFIX="${ZOOBINDIR%/*}"
 ZOOKEEPER_PREFIX="${ZOOKEEPER_PREFIX:-/}"
 
+config_option=""
 if [ $# -gt 1 ] && [ "$1" = "--config" ]; then
-  ZOOCFGDIR="$2"
+  ZOOCFGDIR="$2" config_option=first
   shift 2
 fi
 # A script that sets config_anywhere also accepts the option after its command. "zkTool.sh reload --config FILE" is another option.
@@ -41,9 +42,7 @@ if [ -n "${config_anywhere:-}" ]; then
         echo "--config $2: expected the directory that contains zoo.cfg" >&2
         exit 2
       fi
-      ZOOCFGDIR="$2"
-      # Like the command's other options, it takes precedence over the environment.
-      unset ZK_SERVER
+      ZOOCFGDIR="$2" config_option=later
       shift
     else
       other_arguments+=("$1")
