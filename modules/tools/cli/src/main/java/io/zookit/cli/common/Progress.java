@@ -25,7 +25,12 @@ public final class Progress {
 
     /** Prints the final count and ends the line. */
     public void end() {
-        out.println((count >= STEP ? "\r" : "") + count + " " + what);
+        end(count);
+    }
+
+    /** Ends the line with a total that includes uncounted changes. */
+    public void end(long total) {
+        out.println((count >= STEP ? "\r" : "") + total + " " + what);
         out.flush();
     }
 }

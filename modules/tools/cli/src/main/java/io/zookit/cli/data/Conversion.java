@@ -280,7 +280,8 @@ final class Conversion {
                 copy.values().put(name, value);
             }
         }
-        progress.end();
+        // The copied log may create or delete znodes after the snapshot.
+        progress.end(state.tree().nodeCount());
     }
 
     /** Includes the snapshot's own transaction, because Apache ZooKeeper can truncate a log only after a record in it. */

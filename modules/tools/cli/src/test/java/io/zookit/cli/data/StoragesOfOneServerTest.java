@@ -8,6 +8,8 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
+import io.zookit.model.Acl;
+import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.Storage;
@@ -148,6 +150,23 @@ final class StoragesOfOneServerTest {
                 folders.stream().filter(name -> name.startsWith("data.until-")).count(),
                 folders::toString);
         assertTrue(folders.containsAll(List.of("mapdb-1", "version-2")), folders::toString);
+    }
+
+    @Test
+    void theWrittenZnodesIncludeThoseInTheCopiedLog() {
+        long zxid = (1L << 32) + 2;
+        serve("mapdb", zxid - 1, zxid - 1, MINUTE);
+        try (DataLocation.Opened opened =
+                DataLocation.parse(place("mapdb"), tools).open(tools)) {
+            Txn create = new Txn.Create(OpCode.CREATE2, "/late", new byte[0], Acl.OPEN_UNSAFE, false, 0, 1);
+            JuteWriter record = new JuteWriter(100);
+            TxnCodec.write(record, new TxnHeader(zxid - 1, 2, zxid, MINUTE), create, null);
+            opened.storage().log().append(zxid, record.toByteArray());
+            opened.storage().log().sync();
+        }
+
+        String output = run(0, "convert", place("mapdb"), place("files"));
+        assertTrue(output.contains("5 znodes written") && output.contains("compared: 5 znodes"), output);
     }
 
     @Test
