@@ -163,10 +163,7 @@ final class Findings {
             String failures = report.text(Field.READINESS_FAILURES);
             // Without a leader, /readyz reports only that.
             String source = member.state() == MemberState.LEADERLESS ? "log" : "/readyz";
-            found.add(
-                    failures == null
-                            ? "has a plugin that is not ready; see its " + source
-                            : "reports that " + failures);
+            found.add(failures == null ? "fails a readiness check; see its " + source : "reports that " + failures);
         }
         if (Alarm.SETTINGS_DIFFER.isRaised(report)) {
             found.add("differs from other members in "

@@ -501,7 +501,7 @@ class StatusCollectorTest {
         zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));
         assertEquals(Health.DEGRADED, collect("zk1").health());
         assertEquals(
-                List.of("Server 3 has a plugin that is not ready; see its /readyz."),
+                List.of("Server 3 fails a readiness check; see its /readyz."),
                 collect("zk1").problems());
     }
 
