@@ -113,7 +113,7 @@ record Distribution(Path directory) {
     }
 
     private boolean hasPrivateFiles() throws IOException {
-        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+        if (!PluginFiles.isPosix(directory)) {
             return false;
         }
         try (Stream<Path> files = Files.walk(directory.resolve("conf"))) {
