@@ -221,7 +221,7 @@ class BackupIT {
             String restored =
                     tool(1, "restore", "numbers", server.connectString()).text();
             assertTrue(restored.contains("warning: The epoch was not raised"), restored);
-            assertTrue(restored.contains("warning: 1 znodes did not get the backup's data version"), restored);
+            assertTrue(restored.contains("warning: 1 znode did not get the backup's data version"), restored);
             assertContinues(client.zk(), 0, 0);
             tool(
                     0,

@@ -155,7 +155,7 @@ class DiagnosticsIT {
                     .expect(1, "No client deleted /shop/lost");
 
             run("zkTool.sh undelete /shop/lost --server $THIRD --yes")
-                    .expect(0, "Reading the history of server", "1 znodes created");
+                    .expect(0, "Reading the history of server", "1 znode created");
 
             assertArrayEquals(value, client.zk().getData("/shop/lost", false, null));
         }

@@ -350,7 +350,7 @@ class HistoryIT {
             // An application has recreated a part of its tree.
             zk.create("/app", Client.bytes("recreated"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String done = http(200, port, "POST", "undelete?path=/app&dryRun=false", ADMIN);
-            assertTrue(done.contains("\"created\" : 401") && done.contains("1 znodes exist again"), done);
+            assertTrue(done.contains("\"created\" : 401") && done.contains("1 znode exists again"), done);
             assertEquals("recreated", Client.text(zk.getData("/app", false, null)));
             Map<String, String> after = describe(zk, true);
             before.remove("/app");

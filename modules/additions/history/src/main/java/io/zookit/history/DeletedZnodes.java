@@ -3,6 +3,7 @@ package io.zookit.history;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.ZnodePath;
+import io.zookit.subtree.Plural;
 import io.zookit.wire.LoggedTxn;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,8 +81,8 @@ final class DeletedZnodes {
             notes.add("The history has a gap after this deletion, which may hide more deletes. Try another member.");
         }
         if (deletedAgain > 0) {
-            notes.add(deletedAgain
-                    + " znodes were created with other data and deleted again. Only the first data is restored.");
+            notes.add(Plural.of(deletedAgain, "znode was", "znodes were")
+                    + " created with other data and deleted again. Only the first data is restored.");
         }
         return new DeletedSubtree(deletion, new PastSubtree(deletion.firstZxid() - 1, deleted, ancestors), notes);
     }

@@ -225,6 +225,7 @@ public final class CounterAdvance {
     /** Returns a message about those counters, which ends with the advice, or none. */
     public List<String> notes(String advice) {
         return behind.messages(
+                "has a sequence counter that is too low",
                 "have a sequence counter that is too low",
                 "Sequential creates there may fail or reuse names. " + advice);
     }

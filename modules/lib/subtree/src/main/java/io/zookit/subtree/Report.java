@@ -92,26 +92,36 @@ public final class Report {
                         tally(Action.DENIED)
                                 .messages(
                                         "cannot be read or written: permission denied",
+                                        "cannot be read or written: permission denied",
                                         "Use the superuser's credentials."),
                         tally(Action.REJECTED)
                                 .messages(
+                                        "was rejected by the server",
                                         "were rejected by the server",
                                         "Check its quotas and its authentication schemes."),
                         tally(Action.DIFFERENT)
                                 .messages(
+                                        "exists again with other data or ACLs, or as an ephemeral znode, and was left alone",
                                         "exist again with other data or ACLs, or as ephemeral znodes, and were left alone",
                                         overwriteAdvice),
                         tally(Action.CONFLICT)
-                                .messages("were changed by other clients at the same time", "They were left alone."),
+                                .messages(
+                                        "was changed by other clients at the same time",
+                                        "were changed by other clients at the same time",
+                                        "They were left alone."),
                         tally(Action.SKIP)
                                 .messages(
+                                        "is below a znode that is missing or ephemeral",
                                         "are below a znode that is missing or ephemeral",
                                         "Try again when the parent can be created."),
-                        withoutData.messages("were left without their data", overwriteAdvice),
+                        withoutData.messages(
+                                "was left without their data", "were left without their data", overwriteAdvice),
                         withoutTtl.messages(
+                                "with a TTL is restored as a persistent znode",
                                 "with a TTL are restored as persistent znodes",
                                 "To keep TTLs, set extendedTypesEnabled=true on the servers."),
-                        reserved.messages("were skipped", "Paths below " + RestorePaths.ROOT + " are reserved."))
+                        reserved.messages(
+                                "was skipped", "were skipped", "Paths below " + RestorePaths.ROOT + " are reserved."))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -120,9 +130,13 @@ public final class Report {
     public List<String> versionWarnings() {
         List<String> warnings = new ArrayList<>(withoutVersion.messages(
                 "did not get the backup's data version",
+                "did not get the backup's data version",
                 "Raising a version requires Zookit servers that support it, and WRITE and ADMIN permission. "
                         + MAY_REPEAT));
-        warnings.addAll(withoutMargin.messages("have a data version too high to add the margin", MAY_REPEAT));
+        warnings.addAll(withoutMargin.messages(
+                "has a data version too high to add the margin",
+                "have a data version too high to add the margin",
+                MAY_REPEAT));
         return warnings;
     }
 }

@@ -23,13 +23,15 @@ public final class ZnodeTally {
     /**
      * Returns one message, or none if nothing was found.
      *
-     * @param statement the text that follows the count, as in "3 znodes <i>statement</i>"
+     * @param singular the text that follows "1 znode"
+     * @param plural the text that follows "3 znodes"
      * @param advice the full sentences that end the message
      */
-    public List<String> messages(String statement, String advice) {
+    public List<String> messages(String singular, String plural, String advice) {
         return count == 0
                 ? List.of()
-                : List.of(count + " znodes " + statement + ", such as " + String.join(", ", examples) + ". " + advice);
+                : List.of(Plural.of(count, "znode " + singular + ": ", "znodes " + plural + ", such as ")
+                        + String.join(", ", examples) + ". " + advice);
     }
 
     long count() {

@@ -59,7 +59,7 @@ class SubtreeWriterTest {
 
         assertEquals("{/different=other, /equal=saved, /new=saved}", tree.content());
         assertEquals(List.of(3L, 1L, 1L), List.of(report.total(), report.changes(), report.missing()));
-        assertTrue(report.notes("Overwrite.").get(0).endsWith("such as /different. Overwrite."));
+        assertTrue(report.notes("Overwrite.").get(0).endsWith(": /different. Overwrite."));
     }
 
     @Test
@@ -143,7 +143,7 @@ class SubtreeWriterTest {
                 Stream.of(znodes)
                         .map(znode -> tree.stat(znode.path()).version())
                         .toList());
-        assertTrue(report.versionWarnings().get(0).contains("too high to add the margin, such as /limit."));
+        assertTrue(report.versionWarnings().get(0).contains("too high to add the margin: /limit."));
     }
 
     @ParameterizedTest

@@ -68,6 +68,11 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
         return moved(only);
     }
 
+    /** Returns whether a znode is one of the built-in ancestors of the quotas, and is in the restored subtree. */
+    boolean isAboveQuotas(String path) {
+        return withQuotas && isWithin(path, only) && (path.equals(ZnodePath.ZOOKEEPER) || path.equals(ZnodePath.QUOTA));
+    }
+
     /** Returns whether a znode belongs to a quota. Quotas are restored last, because they could reject later writes. */
     boolean isQuota(String path) {
         return withQuotas && path.startsWith(INNER);

@@ -87,6 +87,7 @@ public final class Restore {
                             connection, NOTHING_WRITTEN, session -> new Run(file, options, placement, session)
                                     .findExisting())
                     .messages(
+                            "of the backup exists already",
                             "of the backup exist already",
                             "The restore was refused and nothing was written. Restore below another path (--path), or overwrite them (--overwrite).");
             if (!refusal.isEmpty()) {
@@ -152,6 +153,8 @@ public final class Restore {
         ROOT,
         /** The same if the target holds other znodes and is not overwritten. It is only compared. */
         KEPT_ROOT,
+        /** A built-in ancestor of the quotas. It is treated like the root if it lacks a saved restriction. */
+        ABOVE_QUOTAS,
         QUOTA,
         OTHER
     }
@@ -235,6 +238,13 @@ public final class Restore {
                     case ANCESTOR -> writer.createAncestor(znode);
                     case ROOT -> root.add(znode);
                     case KEPT_ROOT -> notes.addAll(compareRoot(znode));
+                    case ABOVE_QUOTAS -> {
+                        if (lacksAcl(znode) && (empty || options.overwriting())) {
+                            root.add(znode);
+                        } else if (lacksAcl(znode)) {
+                            notes.addAll(compareRoot(znode));
+                        }
+                    }
                     case OTHER -> write.accept(znode);
                     case QUOTA -> {}
                 }
@@ -297,15 +307,21 @@ public final class Restore {
         /** Returns a note if the saved root has data or a restricted ACL that the target's root lacks. */
         private List<String> compareRoot(SavedZnode saved) {
             List<String> path = List.of(saved.path());
-            boolean lacksAcl = options.withAcls()
-                    && !saved.acl().equals(Acl.OPEN_UNSAFE)
-                    && !saved.acl().equals(session.acls(path).next().ifReadable());
+            boolean lacksAcl = lacksAcl(saved);
             boolean lacksData = saved.dataBytes() > 0
                     && !Arrays.equals(saved.data(), session.data(path).next().ifReadable());
             return lacksAcl || lacksData
                     ? List.of(saved.path() + " did not get the backup's " + (lacksAcl ? "ACL" : "data")
                             + ", because the target holds other znodes. " + REPEAT)
                     : List.of();
+        }
+
+        /** Returns whether a saved znode has a restricted ACL that the target's lacks. */
+        private boolean lacksAcl(SavedZnode saved) {
+            return options.withAcls()
+                    && !saved.acl().equals(Acl.OPEN_UNSAFE)
+                    && !saved.acl()
+                            .equals(session.acls(List.of(saved.path())).next().ifReadable());
         }
 
         private List<String> raiseCounters() throws IOException {
@@ -328,6 +344,9 @@ public final class Restore {
                     String above = placement.above(znode.path());
                     String path = above != null ? above : placement.of(znode.path());
                     if (path == null) {
+                        if (placement.isAboveQuotas(znode.path())) {
+                            visitor.accept(Part.ABOVE_QUOTAS, znode);
+                        }
                         continue;
                     }
                     SavedZnode placed = znode.at(connection.toServer(path));

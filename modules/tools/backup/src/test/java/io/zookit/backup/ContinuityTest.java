@@ -148,7 +148,7 @@ class ContinuityTest {
         assertEquals(50, counter("/near"));
         assertEquals(21, counter("/far"));
         assertOne("/far (21 instead of 5000)", summary.notes());
-        assertOne("data version, such as /near", summary.warnings());
+        assertOne("data version: /near", summary.warnings());
     }
 
     @Test
@@ -173,7 +173,7 @@ class ContinuityTest {
         assertEquals(2_000_000, counter("/sub/numbers"));
         assertEquals(
                 Integer.MAX_VALUE - 2, znodes.get("/sub/nearly-full").stat().version());
-        assertOne("too high to add the margin, such as /sub/nearly-full", summary.warnings());
+        assertOne("too high to add the margin: /sub/nearly-full", summary.warnings());
     }
 
     @Test
@@ -214,6 +214,44 @@ class ContinuityTest {
         assertOne("/ did not get the backup's ACL", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
         assertEquals(List.of(), restore(DEFAULTS).notes());
+    }
+
+    @Test
+    void theAncestorsOfTheQuotasGetTheirRestrictedAcls() throws IOException {
+        writeProtectedQuotas();
+        assertEquals(List.of(), restore(DEFAULTS).notes());
+        assertQuotasAreProtected();
+    }
+
+    @Test
+    void quotasThatStayUnprotectedAreReported() throws IOException {
+        znodes.create("/in-use", null, CreateMode.PERSISTENT);
+        writeProtectedQuotas();
+        List<String> notes = restore(DEFAULTS).notes();
+        assertEquals(2, notes.size(), notes::toString);
+        assertTrue(notes.get(1).startsWith("/zookeeper/quota did not get the backup's ACL"), notes::toString);
+
+        assertEquals(List.of(), restore(OVERWRITE).notes());
+        assertQuotasAreProtected();
+        assertEquals(List.of(), restore(OVERWRITE).notes());
+    }
+
+    private void writeProtectedQuotas() throws IOException {
+        List<Acl> readOnly = List.of(new Acl(Permissions.READ, Id.ANYONE));
+        try (BackupWriter writer = new BackupWriter(file, new Header(0, 0, "old:2181", "/"))) {
+            writer.write(SavedZnode.persistent("/", new byte[0], Acl.OPEN_UNSAFE, 0));
+            writer.write(SavedZnode.persistent("/zookeeper", new byte[0], readOnly, 0));
+            writer.write(SavedZnode.persistent("/zookeeper/quota", new byte[0], readOnly, 0));
+            writer.finish();
+        }
+    }
+
+    private void assertQuotasAreProtected() {
+        for (String path : List.of("/zookeeper/other", "/zookeeper/quota/other")) {
+            ClientException denied =
+                    assertThrows(ClientException.class, () -> znodes.create(path, null, CreateMode.PERSISTENT));
+            assertEquals(ErrorCode.NO_AUTH, denied.code());
+        }
     }
 
     @Test
@@ -367,7 +405,7 @@ class ContinuityTest {
 
         try (LocalServer withoutTtl = new LocalServer(directory.resolve("other"), Map.of("enforceQuota", "true"))) {
             assertOne(
-                    "restored as persistent znodes, such as /ttl",
+                    "restored as a persistent znode: /ttl",
                     restore(withoutTtl.connectString(), DEFAULTS).notes());
         }
     }

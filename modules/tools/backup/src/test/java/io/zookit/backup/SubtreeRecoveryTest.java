@@ -163,7 +163,7 @@ class SubtreeRecoveryTest {
         Stat child = znodes.get("/a/b").stat();
         assertEquals(5, child.version());
         assertEquals(child.czxid(), child.mzxid(), "no client can write between the create and the version");
-        assertTrue(notes.get(0).contains("data version, such as /a."), notes::toString);
+        assertTrue(notes.get(0).contains("data version: /a."), notes::toString);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.zookit.shell;
 
 import io.zookit.shell.SubtreeComparison.Kind;
+import io.zookit.subtree.Plural;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +18,7 @@ final class CopyCommand extends TransferCommand {
     @Override
     void run(Shell shell, Subtree from, Subtree to) {
         if (to instanceof FileSubtree file) {
-            shell.err().println(file.write(from.entries(), !withoutAcl) + " znodes written");
+            shell.err().println(Plural.znodes(file.write(from.entries(), !withoutAcl)) + " written");
             return;
         }
         ClusterSubtree cluster = (ClusterSubtree) to;
@@ -25,8 +26,9 @@ final class CopyCommand extends TransferCommand {
         checkSource(from);
         Map<Kind, Integer> counts = count(from, to);
         if (counts.getOrDefault(Kind.CHANGE, 0) > 0 && !replaces) {
-            throw CommandException.failed(counts.getOrDefault(Kind.CHANGE, 0)
-                    + " znodes already exist with different data or ACLs. Use -f to overwrite them.");
+            throw CommandException.failed(
+                    Plural.of(counts.getOrDefault(Kind.CHANGE, 0), "znode already exists", "znodes already exist")
+                            + " with different data or ACLs. Use -f to overwrite.");
         }
         Transfer transfer = new Transfer(cluster, replaces, !withoutAcl);
         transfer.copy(from, false);

@@ -1,6 +1,7 @@
 package io.zookit.shell;
 
 import io.zookit.model.Stat;
+import io.zookit.subtree.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -50,8 +51,9 @@ final class DiskUsageCommand extends ExtendedCommand {
             printTotals(shell, walk);
         }
         if (unreadable > 0) {
-            throw CommandException.failed("The sizes are incomplete: " + unreadable
-                    + " znodes and their descendants could not be read. Authenticate with ZK_AUTH or addauth.");
+            throw CommandException.failed(
+                    "The sizes are incomplete: " + Plural.of(unreadable, "znode and its", "znodes and their")
+                            + " descendants could not be read. Authenticate with ZK_AUTH or addauth.");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zookit.shell;
 
 import io.zookit.shell.SubtreeComparison.Kind;
+import io.zookit.subtree.Plural;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,8 +47,9 @@ final class MirrorCommand extends TransferCommand {
             checkSource(from);
         }
         if (transfer.surplusCount() > deletionsMax) {
-            throw CommandException.failed(transfer.surplusCount() + " znodes at " + target + " are now missing from "
-                    + source + ", but only " + deletionsMax + " deletions were planned. Nothing was deleted.");
+            throw CommandException.failed(Plural.znodes(transfer.surplusCount()) + " at " + target
+                    + (transfer.surplusCount() == 1 ? " is" : " are") + " now missing from " + source + ", but only "
+                    + deletionsMax + " deletions were planned. Nothing was deleted.");
         }
         return transfer.finish();
     }

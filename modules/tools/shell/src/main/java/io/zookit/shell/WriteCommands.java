@@ -9,6 +9,7 @@ import io.zookit.model.CreateMode;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
 import io.zookit.subtree.PathStack;
+import io.zookit.subtree.Plural;
 import io.zookit.subtree.SubtreeDeletion;
 import io.zookit.subtree.SubtreeException;
 import java.nio.charset.StandardCharsets;
@@ -166,8 +167,8 @@ final class WriteCommands {
             childrenFirst.push(walk.next().readable().path());
         }
         if (childrenFirst.size() > DELETES_WITHOUT_CONFIRMATION) {
-            shell.confirm(
-                    childrenFirst.size() + " znodes will be deleted: " + arguments.path() + " and its descendants.");
+            shell.confirm(Plural.znodes(childrenFirst.size()) + " will be deleted: " + arguments.path()
+                    + " and its descendants.");
         }
         boolean batched = arguments.number("b", -1) >= 0 || childrenFirst.size() == 1;
         if (batched || !deleteAtomically(shell.client(), arguments.path(), childrenFirst.size())) {

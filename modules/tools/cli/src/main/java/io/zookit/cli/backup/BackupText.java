@@ -8,6 +8,7 @@ import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
@@ -25,7 +26,8 @@ public final class BackupText {
     public static String of(BackupSummary summary) {
         Instant time = Instant.ofEpochMilli(summary.timeMillis()).truncatedTo(ChronoUnit.SECONDS);
         return summary.top() + " of " + Escapes.controls(summary.source()) + " as of " + Zxid.text(summary.zxid())
-                + ", taken " + time + ": " + summary.znodes() + " znodes, " + summary.dataBytes() + " bytes of data";
+                + ", taken " + time + ": " + Plural.znodes(summary.znodes()) + ", "
+                + Plural.of(summary.dataBytes(), "byte", "bytes") + " of data";
     }
 
     /**

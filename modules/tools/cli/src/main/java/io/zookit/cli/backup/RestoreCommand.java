@@ -10,6 +10,7 @@ import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
+import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -108,7 +109,8 @@ public final class RestoreCommand extends ToolCommand {
         }
         progress.end();
         out.println("backup: " + BackupText.of(summary.backup()));
-        out.println("restored: " + summary.created() + " znodes created, " + summary.overwritten() + " overwritten");
+        out.println("restored: " + Plural.znodes(summary.created()) + " created, " + summary.overwritten()
+                + " overwritten");
         summary.notes().forEach(note -> out.println("note: " + note));
         out.flush();
         summary.warnings().forEach(warning -> line.getErr().println("warning: " + warning));

@@ -11,6 +11,7 @@ import io.zookit.model.RestorePaths;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +85,8 @@ abstract class RebuildCommand extends ToolCommand {
         out.println(
                 "Later writes may be lost, even if they were acknowledged. Its last writes are kept, even if they were not.");
         out.println(state.sessions().size() + " sessions will expire, and "
-                + state.tree().ephemeralCount() + " ephemeral znodes will be deleted. The epoch will be " + epoch
+                + Plural.of(state.tree().ephemeralCount(), "ephemeral znode", "ephemeral znodes")
+                + " will be deleted. The epoch will be " + epoch
                 + ".");
         data.warnings().forEach(warning -> out.println("Warning: " + warning + "."));
         out.flush();

@@ -9,6 +9,7 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
+import io.zookit.subtree.Plural;
 import io.zookit.subtree.SavedZnode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -69,7 +70,9 @@ public final class ExportCommand extends HistoryQueryCommand {
             throw new ToolException(file + " cannot be written: " + unwritable);
         }
         if (subtree.ephemerals() > 0) {
-            out.println("note: " + subtree.ephemerals() + " ephemeral znodes were omitted.");
+            out.println("note: "
+                    + Plural.of(
+                            subtree.ephemerals(), "ephemeral znode was omitted.", "ephemeral znodes were omitted."));
         }
         return ExitCodes.NORMAL;
     }

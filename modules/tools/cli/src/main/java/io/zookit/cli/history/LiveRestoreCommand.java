@@ -10,6 +10,7 @@ import io.zookit.history.PastSubtree;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Action;
 import io.zookit.subtree.LiveSubtree;
+import io.zookit.subtree.Plural;
 import io.zookit.subtree.Report;
 import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
@@ -89,8 +90,11 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
             ZnodeSession session, PastSubtree subtree, SubtreeRecovery.Mode mode, int versionMargin, PrintWriter out)
             throws IOException {
         if (subtree.ephemerals() > 0) {
-            out.println("note: " + subtree.ephemerals()
-                    + " ephemeral znodes are not restored. Their owners must create them again.");
+            out.println("note: "
+                    + Plural.of(
+                            subtree.ephemerals(),
+                            "ephemeral znode is not restored. Its owner must create it again.",
+                            "ephemeral znodes are not restored. Their owners must create them again."));
         }
         SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
         Report plan = listing(action -> verbose || !isKept(action), out);
@@ -158,7 +162,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     private static String summary(Report report, String created, String updated, String deleted) {
         BiFunction<Action, String, String> count =
                 (action, label) -> report.count(action) > 0 ? ", " + report.count(action) + " " + label : "";
-        return report.count(Action.CREATE) + " znodes " + created + count.apply(Action.UPDATE, updated)
+        return Plural.znodes(report.count(Action.CREATE)) + " " + created + count.apply(Action.UPDATE, updated)
                 + count.apply(Action.DELETE, deleted) + count.apply(Action.KEEP, "existing left unchanged")
                 + count.apply(Action.DIFFERENT, "different and not restored")
                 + count.apply(Action.CONFLICT, "changed by other clients")

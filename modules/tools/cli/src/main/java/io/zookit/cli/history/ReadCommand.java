@@ -11,6 +11,7 @@ import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.history.PastZnode;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.Plural;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -63,7 +64,8 @@ public final class ReadCommand extends HistoryQueryCommand {
                 print(znode, out);
             }
         }
-        (json ? err() : out).println(subtree.znodes().size() + " znodes as of zxid " + Zxid.text(subtree.zxid()) + ".");
+        (json ? err() : out)
+                .println(Plural.znodes(subtree.znodes().size()) + " as of zxid " + Zxid.text(subtree.zxid()) + ".");
         return ExitCodes.NORMAL;
     }
 

@@ -10,6 +10,7 @@ import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.PastSubtree;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.Plural;
 import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
@@ -113,8 +114,8 @@ public final class RecoverCommand extends LiveRestoreCommand {
         }
         PastSubtree subtree = query(history -> history.read(path, true, moment));
         subtree.requireZnodes(path);
-        out.println(HistoryText.printable(path) + " had " + subtree.znodes().size() + " znodes at zxid "
-                + Zxid.text(subtree.zxid()) + ".");
+        out.println(HistoryText.printable(path) + " had "
+                + Plural.znodes(subtree.znodes().size()) + " at zxid " + Zxid.text(subtree.zxid()) + ".");
         SubtreeRecovery.Mode mode = deleteNewer ? SubtreeRecovery.Mode.MIRROR : SubtreeRecovery.Mode.OVERWRITE;
         return restore(session, subtree, missingOnly ? SubtreeRecovery.Mode.CREATE_MISSING : mode, versionMargin, out);
     }

@@ -14,6 +14,7 @@ import io.zookit.history.HistoryText;
 import io.zookit.history.Moment;
 import io.zookit.history.RankedDeletions;
 import io.zookit.model.Zxid;
+import io.zookit.subtree.Plural;
 import io.zookit.subtree.SubtreeRecovery;
 import io.zookit.subtree.ZnodeSession;
 import java.io.IOException;
@@ -105,11 +106,11 @@ public final class UndeleteCommand extends LiveRestoreCommand {
         HistoryRange range = query(HistoryQueries::range);
         for (Deletion each : found.deletions()) {
             out.println(Timestamps.format(each.firstTime()) + " deletion " + Zxid.text(each.lastZxid())
-                    + " session 0x" + Long.toHexString(each.sessionId()) + " " + each.znodes() + " znodes "
+                    + " session 0x" + Long.toHexString(each.sessionId()) + " " + Plural.znodes(each.znodes()) + " "
                     + HistoryText.printable(each.root()));
         }
         for (RankedDeletions.Group group : found.groups()) {
-            out.println(group.deletions() + " more deletions of " + group.znodes() + " znodes below "
+            out.println(group.deletions() + " more deletions of " + Plural.znodes(group.znodes()) + " below "
                     + HistoryText.printable(group.parent()) + " (--ungrouped lists them)");
         }
         out.println(found.total() + (found.total() == 1 ? " deletion. " : " deletions. ") + range);
@@ -139,7 +140,7 @@ public final class UndeleteCommand extends LiveRestoreCommand {
         // A deletion ends with the top of its subtree, so none of it can then be missing from a log that lags.
         boolean whole = deleted.subtree().znodes().containsKey(path);
         String where = whole ? " of " : " below ";
-        out.println(who + " deleted " + deletion.znodes() + " znodes" + where + HistoryText.printable(path) + " at "
+        out.println(who + " deleted " + Plural.znodes(deletion.znodes()) + where + HistoryText.printable(path) + " at "
                 + Timestamps.format(deletion.firstTime()) + " (zxid " + Zxid.text(deletion.firstZxid()) + " to "
                 + Zxid.text(deletion.lastZxid()) + ").");
 
