@@ -27,9 +27,8 @@ esac
 ZOOKEEPER_PREFIX="${ZOOBINDIR%/*}"
 ZOOKEEPER_PREFIX="${ZOOKEEPER_PREFIX:-/}"
 
-config_option=""
 if [ $# -gt 1 ] && [ "$1" = "--config" ]; then
-  ZOOCFGDIR="$2" config_option=first
+  ZOOCFGDIR="$2"
   shift 2
 fi
 # A script that sets config_anywhere also accepts the option after its command. "zkTool.sh reload --config FILE" is another option.
@@ -42,7 +41,9 @@ if [ -n "${config_anywhere:-}" ]; then
         echo "--config $2: expected the directory that contains zoo.cfg" >&2
         exit 2
       fi
-      ZOOCFGDIR="$2" config_option=later
+      ZOOCFGDIR="$2"
+      # Like the command's other options, it takes precedence over the environment.
+      unset ZK_SERVER
       shift
     else
       other_arguments+=("$1")

@@ -23,16 +23,6 @@ if [ $# -eq 0 ]; then
 elif [ "$*" = "help takeover" ]; then
   set -- takeover --help
 fi
-# Like other options, --config takes precedence over the environment, unless the directory has only client settings or sets ZK_SERVER itself.
-if [ -n "${config_option:-}" ] && [ -n "${ZK_SERVER:-}" ] && { [ -e "$ZOOCFG" ] || [ ! -x "$ZOOCFGDIR" ]; } &&
-  ! grep -qs '^[^#]*ZK_SERVER=' "$ZOOCFGDIR"/{zookeeper-env.sh,java.env}; then
-  # Up to 1.1.0, this form used ZK_SERVER, so an existing script would change or save another ensemble.
-  if [[ "$config_option:$1" =~ ^first:(backup|restore|recover|undelete|member)$ && ! " $* " =~ \ --?(server|help)[\ =] ]]; then
-    echo "Both --config and ZK_SERVER name an ensemble. Choose one with --server, or unset ZK_SERVER." >&2
-    exit 2
-  fi
-  unset ZK_SERVER
-fi
 configurations=()
 for argument; do
   # A location of data has the form STORAGE:FILE.

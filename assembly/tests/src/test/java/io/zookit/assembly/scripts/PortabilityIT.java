@@ -175,12 +175,8 @@ class PortabilityIT {
         run("kit/bin/zkServer.sh --config mistyped stop").expect(1, "FAILED TO STOP");
         run("grep ^dataDir kit/conf/zoo_sample.cfg >> kit/conf/zoo.cfg; mkdir -p kit/run/data; kit/bin/zkServer.sh start")
                 .expect(1, "Start the server in that directory");
-        String other = "127.0.0.1:" + Ports.free();
-        String tool = "ZK_SERVER=" + other + " kit/bin/zkTool.sh ";
-        run(tool + "status --config kit/conf").expect(3, ":" + port);
-        run(tool + "--config kit/conf status").expect(3, ":" + port);
-        run("mkdir client; " + tool + "--config client status").expect(3, other);
-        run(tool + "--config kit/conf restore saved").expect(2, "Both --config and ZK_SERVER");
+        run("ZK_SERVER=127.0.0.1:" + Ports.free() + " kit/bin/zkTool.sh status --config kit/conf")
+                .expect(3, ":" + port);
     }
 
     private void startAndStopFromOtherDirectories() throws Exception {

@@ -115,7 +115,7 @@ public final class Report {
                                         "are below a znode that is missing or ephemeral",
                                         "Try again when the parent can be created."),
                         withoutData.messages(
-                                "was left without their data", "were left without their data", overwriteAdvice),
+                                "was left without its data", "were left without their data", overwriteAdvice),
                         withoutTtl.messages(
                                 "with a TTL is restored as a persistent znode",
                                 "with a TTL are restored as persistent znodes",
