@@ -29,13 +29,6 @@ final class DerivedCheck {
     private static final Pattern UNIT =
             Pattern.compile(PREFIX + "systemctl\\s+start\\s+zookit(?:\\.service)?(?<end>[\"']?)");
 
-    /**
-     * The check for the packaged systemd unit. It validates only the configuration and does not access the data
-     * directory, because the unit's user and drop-in files are unknown.
-     */
-    private static final String UNIT_CHECK =
-            "/opt/zookit/bin/zkTool.sh --config /etc/zookit check-config --config-only";
-
     /** The data is not loaded, because a second copy of the tree could exhaust the memory of the member's host. */
     private static final String SCRIPT_CHECK = " check-config --skip-data-size";
 
@@ -66,10 +59,22 @@ final class DerivedCheck {
         }
         Matcher unit = UNIT.matcher(startCommand.strip());
         if (unit.matches()) {
-            return Optional.of(unit.group("prefix") + UNIT_CHECK + unit.group("end"));
+            return Optional.of(ofUnit(unit.group("prefix"), unit.group("end")));
         }
         Matcher script = SCRIPT.matcher(startCommand.strip());
         return script.matches() ? ofScript(script) : Optional.empty();
+    }
+
+    /**
+     * Checks the configuration that the unit's drop-in files select. It does not access the data directory, which belongs to the unit's user.
+     *
+     * @param quote the quote that encloses the remote command, if any
+     */
+    private static String ofUnit(String prefix, String quote) {
+        String readDirectory = prefix + "systemctl show -p Environment zookit" + quote
+                + " | sed -n 's/.*[= ]ZOOCFGDIR=\\([^ ]*\\).*/\\1/p'";
+        return "config=$(" + readDirectory + "); " + prefix + "/opt/zookit/bin/zkTool.sh --config " + quote
+                + "${config:-/etc/zookit}" + quote + " check-config --config-only" + quote;
     }
 
     private static Optional<String> ofScript(Matcher script) {

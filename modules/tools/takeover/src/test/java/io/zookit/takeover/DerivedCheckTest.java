@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,10 +35,24 @@ class DerivedCheckTest {
     }
 
     @Test
-    void thePackagedUnitIsCheckedWithoutItsData() {
-        String check = "/opt/zookit/bin/zkTool.sh --config /etc/zookit check-config --config-only";
-        assertDerived("ssh \"$ZK_HOST\" sudo systemctl start zookit", "ssh \"$ZK_HOST\" sudo " + check);
-        assertDerived("ssh root@$ZK_HOST 'systemctl start zookit.service'", "ssh root@$ZK_HOST '" + check + "'");
+    void theUnitsConfigurationIsCheckedWithoutItsData() throws Exception {
+        String check = "host sudo /opt/zookit/bin/zkTool.sh --config %s check-config --config-only\n";
+        for (String quote : List.of("", "'", "\"")) {
+            String start = "ssh host " + quote + "sudo systemctl start zookit.service" + quote;
+            assertEquals(
+                    check.formatted("/etc/zk"), remoteCheck(start, "Environment=ZOOCFGDIR=/etc/zk JMXDISABLE=true"));
+            assertEquals(check.formatted("/etc/zookit"), remoteCheck(start, "Environment="));
+        }
+    }
+
+    /** Runs the derived check with a shell function in place of ssh, and returns the arguments of its last call. */
+    private static String remoteCheck(String start, String unitEnvironment) throws Exception {
+        String ssh =
+                "ssh() { case $* in *'systemctl show'*) echo " + unitEnvironment + " ;; *) echo \"$*\" ;; esac; }; ";
+        Process shell =
+                new ProcessBuilder("sh", "-c", ssh + DerivedCheck.of(start).orElseThrow()).start();
+        assertEquals(0, shell.waitFor());
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     @Test
