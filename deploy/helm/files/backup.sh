@@ -100,7 +100,8 @@ keep_if_lost() {
   if [ -e "$staged.empty" ] || [ "$(zxid_of "$staged.header")" -gt "$(zxid_of "$staged")" ]; then
     "${1}_copy" "$2" "${2%.zkb}-kept.zkb"
     echo "The ensemble has lost the data of $2. Restore or delete its copy $target${2%.zkb}-kept.zkb" >&2
-    exit 1
+    # The job's podFailurePolicy names this code, because a retry would succeed and hide the loss.
+    exit 65
   fi
 }
 

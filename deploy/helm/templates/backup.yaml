@@ -44,6 +44,10 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 2
+      podFailurePolicy:
+        rules:
+          - action: FailJob
+            onExitCodes: {containerName: store, operator: In, values: [65]}
       activeDeadlineSeconds: {{ default 3600 $backup.timeoutSeconds | int }}
       template:
         {{- include "zookit.jobPod" (list . "backup") | nindent 8 }}

@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the commands of the chart's backup job, and restores the result in a server's pod. */
 @Timeout(300)
 class ChartBackupIT {
+    /** The exit code after which Kubernetes does not retry the job. */
+    private static final int DATA_LOST = 65;
+
     private static final String EXPIRED = "prod_zookit-20010101T000000Z.zkb";
     private static final String PREVIOUS = "prod_zookit-20020101T000000Z.zkb";
     private static final String COPY = PREVIOUS.replace(".zkb", "-kept.zkb");
@@ -71,7 +74,7 @@ class ChartBackupIT {
             pod.start();
             pod.awaitMode("Mode: standalone");
             Files.writeString(backups.resolve(PREVIOUS), "good");
-            assertEquals(1, runJob(hosts, chart));
+            assertEquals(DATA_LOST, runJob(hosts, chart));
             assertEquals("good", Files.readString(backups.resolve(COPY)));
             assertTrue(Files.exists(backups.resolve(EXPIRED)));
             Files.delete(backups.resolve("prod_zookit-empty.zkb"));
@@ -96,7 +99,7 @@ class ChartBackupIT {
                     .array();
             Files.delete(newest);
             Files.write(backups.resolve(PREVIOUS), laterZxid);
-            assertEquals(1, runJob(hosts, chart));
+            assertEquals(DATA_LOST, runJob(hosts, chart));
             assertArrayEquals(laterZxid, Files.readAllBytes(backups.resolve(COPY)));
         }
     }
