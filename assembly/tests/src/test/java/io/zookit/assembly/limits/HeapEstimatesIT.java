@@ -89,9 +89,8 @@ class HeapEstimatesIT {
                         "maxClientCnxns=0",
                         "snapCount=10000000",
                         "repair.checkIntervalSeconds=0",
-                        // The account does not charge the MBeans of the first 1,000 connections, which a timer
-                        // registers.
-                        "metrics.jmx.connections=0",
+                        // The JMX plugin allocates bounded, uncharged memory on a timer.
+                        "plugin.metrics=",
                         "4lw.commands.whitelist=mntr",
                         "maxSessionTimeout=" + SESSION_MILLIS);
                 JMXConnector jmx = GrowthIT.attach(started.process());
