@@ -90,7 +90,7 @@ class HeapEstimatesIT {
                         "snapCount=10000000",
                         "repair.checkIntervalSeconds=0",
                         // The JMX plugin allocates bounded, uncharged memory on a timer.
-                        "plugin.metrics=",
+                        "metrics.jmx.enabled=false",
                         "4lw.commands.whitelist=mntr",
                         "maxSessionTimeout=" + SESSION_MILLIS);
                 JMXConnector jmx = GrowthIT.attach(started.process());
