@@ -506,6 +506,11 @@ public final class Client implements AutoCloseable {
         sender.later(step);
     }
 
+    /** Returns whether the calling thread is the callback thread, which cannot wait for another callback. */
+    public boolean isCallbackThread() {
+        return sender.isCallbackThread();
+    }
+
     /**
      * Changes the ensemble's membership ({@code reconfig}) and returns the new configuration. Pass {@code null} for
      * lists that are not used.

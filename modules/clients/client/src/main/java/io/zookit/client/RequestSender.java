@@ -43,6 +43,10 @@ final class RequestSender implements StreamCalls.SessionThreads {
         return new RequestSender(servers, session, environment, driver, other);
     }
 
+    boolean isCallbackThread() {
+        return driver.isCallbackThread();
+    }
+
     boolean hasPendingRequests() {
         return bytesLimit.hasPendingRequests();
     }

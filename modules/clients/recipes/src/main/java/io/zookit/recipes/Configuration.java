@@ -22,8 +22,12 @@ public final class Configuration implements AutoCloseable {
     }
 
     /**
-     * Follows a configuration until the returned object is closed. The listeners are called one call at a time: with the
-     * first value on the calling thread, and afterwards on the client's callback thread.
+     * Follows a configuration until the returned object is closed. The listeners are called one call at a time, on the
+     * client's callback thread.
+     *
+     * <p>This method waits for the listener's first call, with two exceptions that prevent deadlocks. If other callbacks delay that
+     * call by a second, the calling thread makes it. If the listener needs a lock that the calling thread holds, or takes
+     * 30 seconds, this method returns before the listener does.
      *
      * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
      *     receive only the last

@@ -115,8 +115,8 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Follows the membership until the returned group is closed. The listeners are called one call at a time: with the
-     * first value on the calling thread, and afterwards on the client's callback thread.
+     * Follows the membership until the returned group is closed. The listeners are called as described in
+     * {@link Configuration#follow}.
      *
      * @param listener receives all members with their texts before this method returns, and again after members join or leave, in order
      * @param failed receives the failure that ends the subscription

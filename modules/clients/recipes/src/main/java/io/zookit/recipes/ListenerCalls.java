@@ -2,17 +2,20 @@ package io.zookit.recipes;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the application's listeners of one {@link Subscription}, one call at a time and in order. The subscribing thread
- * makes the first call, so that it never waits for the callback thread, which makes all later calls. Only the newest
+ * Calls the application's listeners of one {@link Subscription}, one call at a time and in order. Only the newest
  * value is kept for a listener that lags. Thread-safe.
  *
  * @param <T> the type of the value
  */
 final class ListenerCalls<T> {
+    private static final Duration FIRST_START_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration FIRST_CALL_TIMEOUT = Duration.ofSeconds(30);
+
     private final Client client;
     private final Consumer<T> listener;
     private final Consumer<ClientException> failed;
@@ -30,16 +33,10 @@ final class ListenerCalls<T> {
         this.failed = failed;
     }
 
-    /** Calls the listener on this thread. The client logs its exception, like those of later calls. */
+    /** Calls the listener and waits for it; see {@link AwaitedCallback}. */
     void first(T value) {
-        try {
-            listener.accept(value);
-        } catch (RuntimeException thrown) {
-            client.later(() -> {
-                throw thrown;
-            });
-        }
-        finished();
+        new AwaitedCallback(client, () -> run(() -> listener.accept(value)))
+                .run(FIRST_START_TIMEOUT, FIRST_CALL_TIMEOUT);
     }
 
     void next(T value) {

@@ -50,16 +50,11 @@ class SubscriptionTest {
     }
 
     @Test
-    void theFirstValueIsDeliveredOnTheCallingThread() {
-        List<Thread> threads = new CopyOnWriteArrayList<>();
-        Subscription.start(
-                        client,
-                        "/value",
-                        watcher -> CompletableFuture.completedFuture(1),
-                        value -> threads.add(Thread.currentThread()),
-                        ends::add)
+    void theFirstValueIsDeliveredBeforeTheStartReturns() {
+        List<Integer> values = new CopyOnWriteArrayList<>();
+        Subscription.start(client, "/value", watcher -> CompletableFuture.completedFuture(1), values::add, ends::add)
                 .close();
-        assertEquals(List.of(Thread.currentThread()), threads);
+        assertEquals(List.of(1), values);
     }
 
     @Test
