@@ -67,14 +67,16 @@ final class DerivedCheck {
 
     /**
      * Checks the configuration that the unit's drop-in files select. It does not access the data directory, which belongs to the unit's user.
+     * If the unit does not show its configuration directory, the result is inconclusive.
      *
      * @param quote the quote that encloses the remote command, if any
      */
     private static String ofUnit(String prefix, String quote) {
         String readDirectory = prefix + "systemctl show -p Environment zookit" + quote
                 + " | sed -n 's/.*[= ]ZOOCFGDIR=\\([^ ]*\\).*/\\1/p'";
-        return "config=$(" + readDirectory + "); " + prefix + "/opt/zookit/bin/zkTool.sh --config " + quote
-                + "${config:-/etc/zookit}" + quote + " check-config --config-only" + quote;
+        return "config=$(" + readDirectory + "); : \"${config:?cannot read ZOOCFGDIR from the unit zookit}\"; " + prefix
+                + "/opt/zookit/bin/zkTool.sh --config " + quote + "$config" + quote + " check-config --config-only"
+                + quote;
     }
 
     private static Optional<String> ofScript(Matcher script) {

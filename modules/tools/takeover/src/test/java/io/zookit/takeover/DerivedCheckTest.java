@@ -40,18 +40,23 @@ class DerivedCheckTest {
         for (String quote : List.of("", "'", "\"")) {
             String start = "ssh host " + quote + "sudo systemctl start zookit.service" + quote;
             assertEquals(
-                    check.formatted("/etc/zk"), remoteCheck(start, "Environment=ZOOCFGDIR=/etc/zk JMXDISABLE=true"));
-            assertEquals(check.formatted("/etc/zookit"), remoteCheck(start, "Environment="));
+                    check.formatted("/etc/zk"),
+                    remoteCheck(start, "Environment=ZOOCFGDIR=/etc/zk JMXDISABLE=true", true));
+            String unknown = remoteCheck(start, "Environment=", false);
+            assertTrue(unknown.strip().endsWith("cannot read ZOOCFGDIR from the unit zookit"), unknown);
+            assertFalse(DerivedCheck.isConclusive(2, unknown));
         }
     }
 
-    /** Runs the derived check with a shell function in place of ssh, and returns the arguments of its last call. */
-    private static String remoteCheck(String start, String unitEnvironment) throws Exception {
+    /** Runs the derived check with a shell function in place of ssh, which prints its arguments, and returns the output. */
+    private static String remoteCheck(String start, String unitEnvironment, boolean succeeds) throws Exception {
         String ssh =
                 "ssh() { case $* in *'systemctl show'*) echo " + unitEnvironment + " ;; *) echo \"$*\" ;; esac; }; ";
-        Process shell =
-                new ProcessBuilder("sh", "-c", ssh + DerivedCheck.of(start).orElseThrow()).start();
-        assertEquals(0, shell.waitFor());
+        Process shell = new ProcessBuilder(
+                        "sh", "-c", ssh + DerivedCheck.of(start).orElseThrow())
+                .redirectErrorStream(true)
+                .start();
+        assertEquals(succeeds, shell.waitFor() == 0);
         return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
