@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,20 @@ class ChartBackupIT {
             }
             assertEquals(List.of("content"), bucket.contents());
         }
+    }
+
+    @Test
+    void aJobThatFindsLostDataIsNotRetried() throws Exception {
+        Chart chart = Chart.render(directory, "--set", "backup.enabled=true,backup.existingClaim=b");
+        Object job = Documents.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec");
+        Object rule = Documents.at(job, "podFailurePolicy", "rules", 0);
+        assertEquals("FailJob", Documents.text(rule, "action"));
+        assertEquals(DATA_LOST, Documents.at(rule, "onExitCodes", "values", 0));
+        assertEquals(
+                Documents.text(job, "template", "spec", "containers", 0, "name"),
+                Documents.text(rule, "onExitCodes", "containerName"));
+        // Kubernetes rejects the policy for pods whose containers restart.
+        assertEquals("Never", Documents.text(job, "template", "spec", "restartPolicy"));
     }
 
     private int runJob(Hosts hosts, Chart chart) throws Exception {
