@@ -1,6 +1,7 @@
 package io.zookit.integrity;
 
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
