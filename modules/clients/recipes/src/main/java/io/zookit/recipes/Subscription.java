@@ -109,7 +109,11 @@ final class Subscription<T> implements AutoCloseable {
         }
         reading = true;
         stale = false;
-        var unused = reader.read(watcher).whenComplete(this::completed);
+        // A reader may use its cache without a request. The sync fails with the reason why the session has ended.
+        CompletableFuture<T> value = client.state().isFinal()
+                ? client.sync(path).thenCompose(synced -> reader.read(watcher))
+                : reader.read(watcher);
+        var unused = value.whenComplete(this::completed);
     }
 
     private void completed(T value, @Nullable Throwable failure) {

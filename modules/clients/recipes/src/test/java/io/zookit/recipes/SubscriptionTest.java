@@ -114,6 +114,18 @@ class SubscriptionTest {
     }
 
     @Test
+    void aGroupAndABalancerReportTheEndOfTheSession() throws Exception {
+        Client ending = Client.connect(ClientOptions.of(server.connectString()));
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        Group.follow(ending, "/group", seen::add, failure -> seen.add(failure.code()));
+        Balancer.over(ending, "/group", new Random(1), ends::add);
+        assertEquals(Map.of(), seen.take());
+        ending.close();
+        assertEquals(ErrorCode.SESSION_EXPIRED, seen.take());
+        assertEquals(ErrorCode.SESSION_EXPIRED, ends.take().code());
+    }
+
+    @Test
     void closedSubscriptionRemovesItsWatch() {
         client.blocking().create("/configuration", new byte[0], CreateMode.PERSISTENT);
         Configuration.follow(client, "/configuration", data -> {}, ends::add).close();
