@@ -36,6 +36,8 @@ public final class LogPlace {
     private final ValueFiles notes;
     private @Nullable String noted;
     private boolean corrupt;
+    /** Whether a write of the marker has failed. It may still have created the file. */
+    private boolean writeFailed;
 
     /**
      * Reads the marker, if there is one.
@@ -129,6 +131,7 @@ public final class LogPlace {
                 notes.put(NAME, configured.getBytes(StandardCharsets.UTF_8));
                 noted = configured;
             } catch (StorageException failure) {
+                writeFailed = true;
                 // Only log the failure: no transaction is affected, and the next startup writes the marker again.
                 LOGGER.warn(
                         "Cannot record the log directory {} in the data directory; keep dataLogDir in the configuration: {}",
@@ -144,9 +147,10 @@ public final class LogPlace {
      * @throws StorageException if the marker cannot be deleted
      */
     public void ends() {
-        if (noted != null) {
+        if (noted != null || writeFailed) {
             PurgedFiles.delete(disk, data.resolve(NAME));
             noted = null;
+            writeFailed = false;
         }
     }
 }
