@@ -55,6 +55,9 @@ final class TwinScenario {
     private final RandomStream chance;
     private final int machine;
     private final List<Twins> pairs = new ArrayList<>();
+    /** The direct clients that were not served while the disks were slow. They had no connection to lose. */
+    private final List<TwinClient> unserved = new ArrayList<>();
+
     private String situation = "before the outage";
 
     TwinScenario(World world, Availability.Runner runner) {
@@ -129,8 +132,22 @@ final class TwinScenario {
             runner.runUntil(() -> false, 2 * SYNC_LIMIT_MICROS);
         }
         addPairs(members);
-        settle();
+        for (TwinClient client : awaitService()) {
+            boolean isDirect = pairs.stream().map(Twins::direct).anyMatch(client::equals);
+            require(isDirect && outlastsConnectTimeout(members), client, "is not served");
+            unserved.add(client);
+        }
         slowForces(members, 0);
+    }
+
+    /**
+     * Returns whether a commit can take longer than a direct client waits for its session. It waits for the running log write and for its own, and
+     * with small log files each of them may start a file.
+     */
+    private static boolean outlastsConnectTimeout(List<SimulatedServer> members) {
+        return members.stream()
+                .anyMatch(
+                        member -> 2 * process(member).disk().longestLogTaskMicros() > TIMEOUT_MICROS / members.size());
     }
 
     private static void slowForces(List<SimulatedServer> members, long micros) {
@@ -189,7 +206,7 @@ final class TwinScenario {
         count("gateway disconnected", relayed.hasLostConnection());
         count("gateway expired", relayed.hasLostSession());
         require(direct.hasLostSession() || !relayed.hasLostSession(), relayed, "has lost its session, unlike its twin");
-        if (relayed.hasLostConnection() && !direct.hasLostConnection()) {
+        if (relayed.hasLostConnection() && !direct.hasLostConnection() && !unserved.contains(direct)) {
             // After a move, the twins are on different members, and meet different faults. With slow disks, their
             // last responses can be one sync apart, and the twin that was served first times out first.
             boolean byChance = random
@@ -246,9 +263,14 @@ final class TwinScenario {
 
     /** Waits until each client is served, or has learned that its session has expired. */
     private void settle() {
+        awaitService().forEach(client -> require(false, client, "is not served"));
+    }
+
+    /** Like {@link #settle}, but returns the clients that are still waiting. */
+    private List<TwinClient> awaitService() {
         long start = world.agenda.nowMicros();
         runner.runUntil(() -> clients().allMatch(client -> client.isSettledSince(start)), 3 * TIMEOUT_MICROS);
-        clients().forEach(client -> require(client.isSettledSince(start), client, "is not served"));
+        return clients().filter(client -> !client.isSettledSince(start)).toList();
     }
 
     private Stream<TwinClient> clients() {
