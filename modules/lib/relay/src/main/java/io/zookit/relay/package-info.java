@@ -27,7 +27,9 @@
  *   <li>The only address leads a move back to the same member, and that move does not complete in time.
  *   <li>Disks are so slow that a move and one write take two thirds of the timeout, and the client sends no ping.
  *   <li>While a move waits for slow disks, the client exceeds the gateway's limit for a response or for watches.
- *   <li>The session has moved to a member that then fails, and a case of the first list applies.
+ *   <li>The session has moved to a member that then fails, and the client times out or a case of the first list applies.
+ *   <li>A move away from an unresponsive member commits only after an election, and the next leader also fails before
+ *       the relay has reconnected.
  * </ul>
  */
 @NullMarked

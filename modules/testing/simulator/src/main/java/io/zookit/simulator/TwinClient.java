@@ -57,6 +57,8 @@ final class TwinClient {
     private long lastZxid;
     private int lastXid;
     private long servedMicros;
+    private long firstServedMicros = Long.MAX_VALUE;
+    private long lostMicros = Long.MAX_VALUE;
     private long longestSilenceMicros;
 
     private boolean lostConnection;
@@ -121,10 +123,10 @@ final class TwinClient {
                 sendMixed();
                 lastZxid = Math.max(lastZxid, reply.zxid());
                 if (reply.error() == ErrorCode.OK) {
-                    servedMicros = receivedMicros;
+                    served(receivedMicros);
                 }
             } else if (frame instanceof ClientFrame.Ping) {
-                servedMicros = receivedMicros;
+                served(receivedMicros);
             }
         }
 
@@ -132,6 +134,7 @@ final class TwinClient {
         public void closed() {
             world.trace(CLIENT, "twin disconnected", viaGateway ? 1 : 0, sessionId);
             if (connected && !lostConnection) {
+                lostMicros = world.agenda.nowMicros();
                 lostAt = viaGateway
                         ? world.gateways.destination(sessionId)
                         : members.get((nextMember - 1) % members.size());
@@ -163,6 +166,11 @@ final class TwinClient {
         } else if (current.connected && now - current.sentMicros >= TIMEOUT_MICROS / 3) {
             current.send(new ClientFrame.Ping());
         }
+    }
+
+    private void served(long micros) {
+        servedMicros = micros;
+        firstServedMicros = Math.min(firstServedMicros, micros);
     }
 
     private void failed() {
@@ -258,6 +266,10 @@ final class TwinClient {
         return world.gateways.hasMoved(sessionId);
     }
 
+    boolean hasMovedTo(SimulatedServer member) {
+        return hasMoved() && world.gateways.destination(sessionId) == member;
+    }
+
     boolean wasHistoryEvicted() {
         return world.gateways.wasHistoryEvicted(sessionId);
     }
@@ -269,6 +281,11 @@ final class TwinClient {
     /** Returns whether this client has lost its connection after a move to a member at which a direct client has lost its own. */
     boolean wasDisconnectedWith(TwinClient direct) {
         return lostAt != null && lostAt == direct.lostAt;
+    }
+
+    /** Returns whether this client has lost its connection while its twin still waited for its first response. */
+    boolean wasDisconnectedBeforeServiceOf(TwinClient twin) {
+        return lostMicros < twin.firstServedMicros;
     }
 
     /** Returns whether this client has timed out, and its twin came within a margin of that. */

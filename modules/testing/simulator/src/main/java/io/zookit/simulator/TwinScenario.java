@@ -55,8 +55,9 @@ final class TwinScenario {
     private final RandomStream chance;
     private final int machine;
     private final List<Twins> pairs = new ArrayList<>();
-    /** The direct clients that were not served while the disks were slow. They had no connection to lose. */
-    private final List<TwinClient> unserved = new ArrayList<>();
+
+    /** The gateway clients that had moved to a leader before it paused. It rejoins the ensemble later than the member of their twin. */
+    private final List<TwinClient> movedToPausedLeader = new ArrayList<>();
 
     private String situation = "before the outage";
 
@@ -128,14 +129,20 @@ final class TwinScenario {
     private void slowDisks(List<SimulatedServer> members) {
         slowForces(members, chance.between(SYNC_LIMIT_MICROS / 4, SLOW_FORCE_MICROS_MAX));
         for (int i = 0; i < 3; i++) {
-            process(chance.of(members)).pause(chance.between(SYNC_LIMIT_MICROS / 2, SYNC_LIMIT_MICROS * 3 / 4));
+            SimulatedServer victim = chance.of(members);
+            if (victim.leads()) {
+                pairs.stream()
+                        .map(Twins::relayed)
+                        .filter(relayed -> relayed.hasMovedTo(victim))
+                        .forEach(movedToPausedLeader::add);
+            }
+            process(victim).pause(chance.between(SYNC_LIMIT_MICROS / 2, SYNC_LIMIT_MICROS * 3 / 4));
             runner.runUntil(() -> false, 2 * SYNC_LIMIT_MICROS);
         }
         addPairs(members);
         for (TwinClient client : awaitService()) {
             boolean isDirect = pairs.stream().map(Twins::direct).anyMatch(client::equals);
             require(isDirect && outlastsConnectTimeout(members), client, "is not served");
-            unserved.add(client);
         }
         slowForces(members, 0);
     }
@@ -206,13 +213,16 @@ final class TwinScenario {
         count("gateway disconnected", relayed.hasLostConnection());
         count("gateway expired", relayed.hasLostSession());
         require(direct.hasLostSession() || !relayed.hasLostSession(), relayed, "has lost its session, unlike its twin");
-        if (relayed.hasLostConnection() && !direct.hasLostConnection() && !unserved.contains(direct)) {
+        if (relayed.hasLostConnection()
+                && !direct.hasLostConnection()
+                && !relayed.wasDisconnectedBeforeServiceOf(direct)) {
             // After a move, the twins are on different members, and meet different faults. With slow disks, their
             // last responses can be one sync apart, and the twin that was served first times out first.
             boolean byChance = random
                     ? relayed.hasMoved()
                     : (outageOf(world.options) == Outage.SLOW_DISKS
                             && (relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX)
+                                    || movedToPausedLeader.contains(relayed)
                                     || pairs.stream().map(Twins::direct).anyMatch(relayed::wasDisconnectedWith)));
             // The history is bounded, so writes can use up its margin while a replay crosses a slow link.
             boolean replayTooSlow = outageOf(world.options) == Outage.SLOW_CLIENT_LINKS && relayed.wasHistoryEvicted();
