@@ -91,18 +91,25 @@ final class Server implements AutoCloseable {
 
     /** Writes the file for a tool. The server does not get it, and so cannot save its membership there. */
     Path configFile() {
+        return writeSettings(configFile);
+    }
+
+    private Path writeSettings(Path file) {
         try {
             return Files.write(
-                    configFile,
-                    settings.entrySet().stream().map(Object::toString).toList());
+                    file, settings.entrySet().stream().map(Object::toString).toList());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
     Config config() {
+        return config(configFile);
+    }
+
+    private Config config(Path file) {
         return settings.containsKey("dynamicConfigFile")
-                ? Config.read(List.of(configFile().toString()), Map.of())
+                ? Config.read(List.of(writeSettings(file).toString()), Map.of())
                 : Config.of(settings);
     }
 
@@ -112,7 +119,7 @@ final class Server implements AutoCloseable {
     }
 
     Server start() {
-        running = ZookitServer.start(config(), plugins);
+        running = ZookitServer.start(config(configFile.resolveSibling("server.cfg")), plugins);
         return this;
     }
 

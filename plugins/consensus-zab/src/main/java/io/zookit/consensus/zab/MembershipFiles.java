@@ -18,6 +18,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -38,7 +39,11 @@ final class MembershipFiles {
     private static final String DYNAMIC = ".dynamic.";
     private static final String DYNAMIC_KEY = "dynamicConfigFile";
 
+    private static final int MAX_ATTEMPTS = 3;
+
     private final Path file;
+    private final Runnable beforeRename;
+    private final Properties keysAtStartup;
 
     /**
      * Creates the writer.
@@ -46,7 +51,14 @@ final class MembershipFiles {
      * @param file the static configuration file, {@code zoo.cfg}
      */
     MembershipFiles(Path file) {
+        this(file, () -> {});
+    }
+
+    /** @param beforeRename runs when a new version of the static file has been synced, and is not in place yet */
+    MembershipFiles(Path file, Runnable beforeRename) {
         this.file = file;
+        this.beforeRename = beforeRename;
+        this.keysAtStartup = keys(file);
     }
 
     /**
@@ -63,14 +75,10 @@ final class MembershipFiles {
         try {
             Path dynamic = file.resolveSibling(file.getFileName() + DYNAMIC + Long.toHexString(membership.version()));
             replace(dynamic, withoutVersion(membership.text()));
-            String old = withoutMark(Files.readString(file, ENCODING));
-            String changed = pointingTo(dynamic, old, ownClientPort);
-            if (!changed.equals(old)) {
-                if (PropertiesText.logicalLines(old).stream()
-                        .noneMatch(line -> PropertiesText.key(line).equals(DYNAMIC_KEY))) {
-                    replace(file.resolveSibling(file.getFileName() + ".bak"), old);
+            for (int attempt = 1; !updateStaticFile(dynamic, ownClientPort); attempt++) {
+                if (attempt == MAX_ATTEMPTS) {
+                    throw new IOException("another program keeps changing the file");
                 }
-                replace(file, changed);
             }
             LOG.info("Wrote the ensemble membership to {}", dynamic);
         } catch (IOException e) {
@@ -82,19 +90,60 @@ final class MembershipFiles {
         }
     }
 
-    /** Returns the keys of the static file, or none if it cannot be read. */
-    Properties keys() {
+    /**
+     * Makes the static file refer to the dynamic one. Editors take no lock, so the file is read again after the slow
+     * steps, directly before the rename.
+     *
+     * @return false if another program has changed the file meanwhile, whose version is then left in place
+     */
+    private boolean updateStaticFile(Path dynamic, boolean ownClientPort) throws IOException {
+        String old = read(file);
+        List<String> keys = PropertiesText.logicalLines(old).stream()
+                .map(PropertiesText::key)
+                .toList();
+        // A program that is still writing the file in place would write the rest to a deleted file.
+        if (old.isEmpty() || (hasMembership(keysAtStartup.stringPropertyNames()) && !hasMembership(keys))) {
+            throw new IOException("the file is incomplete, or its server lines have been removed");
+        }
+        String changed = pointingTo(dynamic, old, ownClientPort);
+        if (changed.equals(old)) {
+            return true;
+        }
+        if (!keys.contains(DYNAMIC_KEY)) {
+            replace(file.resolveSibling(file.getFileName() + ".bak"), old);
+        }
+        Path temporary = writeTemporary(file, changed);
+        beforeRename.run();
+        if (!read(file).equals(old)) {
+            Files.delete(temporary);
+            return false;
+        }
+        rename(temporary, file);
+        return true;
+    }
+
+    private static boolean hasMembership(Collection<String> keys) {
+        return keys.stream().anyMatch(key -> PropertiesText.isMembershipKey(key) && !key.endsWith("peerType"));
+    }
+
+    /** Returns the keys that the static file had at startup, or none if it could not be read. */
+    Properties keysAtStartup() {
+        return keysAtStartup;
+    }
+
+    private static Properties keys(Path file) {
         Properties keys = new Properties();
         try {
-            keys.load(new StringReader(withoutMark(Files.readString(file, ENCODING))));
+            keys.load(new StringReader(read(file)));
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("Cannot read {}", file, e);
         }
         return keys;
     }
 
-    /** Removes a byte order mark, which would otherwise become part of the first key. */
-    private static String withoutMark(String text) throws IOException {
+    /** Reads a file without its byte order mark, which would otherwise become part of the first key. */
+    private static String read(Path file) throws IOException {
+        String text = Files.readString(file, ENCODING);
         if (text.indexOf('\0') >= 0) {
             throw new IOException("the file is encoded in UTF-16; save the file as plain text");
         }
@@ -130,6 +179,10 @@ final class MembershipFiles {
 
     /** Replaces a file atomically: writes and syncs a temporary file, renames it, and syncs the directory. */
     private void replace(Path target, String text) throws IOException {
+        rename(writeTemporary(target, text), target);
+    }
+
+    private Path writeTemporary(Path target, String text) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
         // A temporary file left by a crash would keep its old permissions.
         Files.deleteIfExists(temporary);
@@ -141,6 +194,10 @@ final class MembershipFiles {
             }
             channel.force(true);
         }
+        return temporary;
+    }
+
+    private static void rename(Path temporary, Path target) throws IOException {
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         Path directory = target.toAbsolutePath().getParent();
         if (directory != null) {

@@ -13,7 +13,6 @@ import io.zookit.wire.ServerLine;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
-import java.util.Properties;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -179,7 +178,6 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
     private final class MemberEvents implements MembershipListener {
         private final @Nullable MembershipFiles files =
                 settings.file().map(MembershipFiles::new).orElse(null);
-        private final Properties keysAtStartup = files == null ? new Properties() : files.keys();
 
         @Override
         public void changed(Membership before, Membership next) {
@@ -199,7 +197,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
             ServerLine configured = settings.membership().member(settings.serverId());
             // A shadow has no line, and leaves its files unchanged.
             if (files != null && configured != null) {
-                Membership written = new TlsOnlyGuard(keysAtStartup, configured).toWrite(members);
+                Membership written = new TlsOnlyGuard(files.keysAtStartup(), configured).toWrite(members);
                 ServerLine self = written.member(settings.serverId());
                 files.write(written, self != null && !self.client().isEmpty());
             }

@@ -1,12 +1,14 @@
 package io.zookit.consensus.zab;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.zookit.wire.MembershipText;
 import io.zookit.zab.membership.Membership;
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What stands in the configuration files after a change of the members. */
 class MembershipFilesTest {
@@ -111,6 +115,45 @@ class MembershipFilesTest {
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(name))),
                     name);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# generated\n", "dataDir=/data\npeerType=observer\n"})
+    void aFileThatIsBeingWrittenInPlaceLosesNothing(String firstPart) throws IOException {
+        Path config = config("server.1=a:1:2\n");
+        MembershipFiles files = new MembershipFiles(config);
+        files.write(TWO, false);
+        try (Writer editor = Files.newBufferedWriter(config)) {
+            editor.append(firstPart).flush();
+            files.write(TWO.withVersion(0x600000001L), false);
+            editor.append("server.1=a:1:2\ninitLimit=7\n");
+        }
+        assertEquals(firstPart + "server.1=a:1:2\ninitLimit=7\n", Files.readString(config));
+        assertEquals("server.1=a:1:2\n", Files.readString(directory.resolve("zoo.cfg.bak")));
+    }
+
+    @Test
+    void anEditDuringTheUpdateIsKept() throws IOException {
+        Path config = config("server.1=a:1:2\n");
+        String edited = "server.1=a:1:2\ninitLimit=7\n";
+        new MembershipFiles(config, () -> assertDoesNotThrow(() -> config(edited))).write(TWO, false);
+        assertEquals(
+                "initLimit=7\ndynamicConfigFile=" + directory.resolve("zoo.cfg.dynamic.500000007") + "\n",
+                Files.readString(config));
+        assertEquals(edited, Files.readString(directory.resolve("zoo.cfg.bak")));
+    }
+
+    @Test
+    void aFileThatKeepsChangingIsLeftToItsEditor() throws IOException {
+        StringBuilder text = new StringBuilder("server.1=a:1:2\n");
+        Path config = config(text.toString());
+        new MembershipFiles(
+                        config,
+                        () -> assertDoesNotThrow(
+                                () -> config(text.append("# more\n").toString())))
+                .write(TWO, false);
+        assertEquals(text.toString(), Files.readString(config));
+        assertFalse(names().contains("zoo.cfg.tmp"));
     }
 
     @Test

@@ -34,8 +34,8 @@ class TlsOnlyGuardTest {
     void onlyAServerWithTlsOnlyKeepsItsClientPorts(String keys, String configured, String next, boolean kept)
             throws IOException {
         Path file = Files.writeString(directory.resolve("zoo.cfg"), keys.replace(' ', '\n'));
-        TlsOnlyGuard guard =
-                new TlsOnlyGuard(new MembershipFiles(file).keys(), ServerLine.parse("server.1=a:1:2" + configured));
+        TlsOnlyGuard guard = new TlsOnlyGuard(
+                new MembershipFiles(file).keysAtStartup(), ServerLine.parse("server.1=a:1:2" + configured));
         Membership active = members(next).withVersion(7);
         assertEquals(kept ? members(configured).withVersion(0) : active, guard.toWrite(active));
     }
