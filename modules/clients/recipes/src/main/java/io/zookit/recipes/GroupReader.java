@@ -1,6 +1,7 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Client;
+import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
@@ -93,18 +94,29 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
             case RECURSIVE -> CompletableFuture.allOf();
             case ONE_TIME ->
                 CompletableFuture.allOf(ifExists(client.stat(path, watcher)), ifExists(client.children(path, watcher)));
-            case NONE ->
-                setPersistentWatches(watcher)
-                        .thenRun(() -> watch = Watch.RECURSIVE)
-                        .exceptionallyCompose(failure -> {
-                            LOG.info(
-                                    "Cannot set a recursive watch on {}: {}. Reading all members after each change",
-                                    path,
-                                    failure.getMessage());
-                            watch = Watch.ONE_TIME;
-                            return setWatch(watcher);
-                        });
+            case NONE -> setBestWatch(watcher, new RetryLimit(() -> false));
         };
+    }
+
+    /** Repeated connection losses count as missing support, because a server may disconnect on an unknown request. */
+    private CompletableFuture<Void> setBestWatch(Consumer<WatchEvent> watcher, RetryLimit limit) {
+        return setPersistentWatches(watcher)
+                .thenRun(() -> watch = Watch.RECURSIVE)
+                .exceptionallyCompose(failure -> {
+                    ClientException cause = Backoff.cause(failure);
+                    if (cause != null && limit.allows(cause)) {
+                        return setBestWatch(watcher, limit);
+                    }
+                    if (Backoff.isTransient(failure) && !Backoff.hasCode(failure, ErrorCode.CONNECTION_LOSS)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    LOG.info(
+                            "Cannot set a recursive watch on {}: {}. Reading all members after each change",
+                            path,
+                            failure.getMessage());
+                    watch = Watch.ONE_TIME;
+                    return setWatch(watcher);
+                });
     }
 
     /**

@@ -107,7 +107,7 @@ class FaultsTest {
     void groupCatchesUpAfterADisconnect(boolean recursiveWatch) throws Exception {
         Group.Member restarted = Group.join(other, "/group", "a", "old").orElseThrow();
         if (!recursiveWatch) {
-            link.refuse(OpCode.ADD_WATCH);
+            link.refuse(OpCode.ADD_WATCH, ErrorCode.UNIMPLEMENTED);
         }
         BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
         Group.follow(link.client(), "/group", seen::add, seen::add);

@@ -31,6 +31,7 @@ final class FaultyLink implements AutoCloseable {
     private final int target;
     private final ServerSocket listener;
     private final Client client;
+    private volatile ErrorCode refusal = ErrorCode.THROTTLED_OP;
     private final BlockingQueue<SessionState> states = new LinkedBlockingQueue<>();
     private final List<Socket> sockets = new ArrayList<>();
     private final CountDownLatch held = new CountDownLatch(1);
@@ -82,6 +83,11 @@ final class FaultyLink implements AutoCloseable {
 
     /** The next request of a kind is refused, as by a server that has too much to do. */
     void refuse(OpCode next) {
+        refuse(next, ErrorCode.THROTTLED_OP);
+    }
+
+    void refuse(OpCode next, ErrorCode code) {
+        refusal = code;
         plan(next, Fault.REFUSES);
     }
 
@@ -196,12 +202,7 @@ final class FaultyLink implements AutoCloseable {
         }
         if (refused) {
             ByteBuffer answer = ByteBuffer.allocate(16);
-            send(
-                    answer.putInt(number)
-                            .putLong(0)
-                            .putInt(ErrorCode.THROTTLED_OP.code())
-                            .array(),
-                    from);
+            send(answer.putInt(number).putLong(0).putInt(refusal.code()).array(), from);
         } else {
             send(frame, to);
         }

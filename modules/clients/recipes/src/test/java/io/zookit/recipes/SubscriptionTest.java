@@ -176,6 +176,44 @@ class SubscriptionTest {
         assertEquals(0, ends.size());
     }
 
+    /** The client does not resend a read that a write has followed. */
+    @Test
+    void aGroupSetsItsRecursiveWatchAfterAConnectionLoss() throws Exception {
+        try (FaultyLink link = new FaultyLink(server.port())) {
+            Client follower = link.client().direct();
+            GroupReader reader = new GroupReader(follower, "/group");
+            link.loseTheAnswerTo(OpCode.CHECK_WATCHES);
+            var members = CompletableFuture.supplyAsync(
+                    () -> {
+                        var read = reader.read(event -> {});
+                        var unused = follower.set("/", null, Client.ANY_VERSION);
+                        return read;
+                    },
+                    follower::later);
+            link.awaitLoss();
+            link.heal();
+            assertEquals(Map.of(), members.get().get());
+            assertRecursiveWatch(follower);
+        }
+    }
+
+    @Test
+    void aGroupSetsItsRecursiveWatchAgainAfterAThrottledAttempt() throws Exception {
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        try (FaultyLink link = new FaultyLink(server.port())) {
+            Group.follow(link.client(), "/group", seen::add, seen::add);
+            assertEquals(Map.of(), seen.take());
+            link.refuse(OpCode.ADD_WATCH);
+            Client.await(link.client().removeWatches("/group", WatchType.PERSISTENT_RECURSIVE, false));
+            assertEquals(Map.of(), seen.take());
+            assertRecursiveWatch(link.client());
+        }
+    }
+
+    private static void assertRecursiveWatch(Client follower) {
+        assertEquals("/group", Client.await(follower.checkWatches("/group", WatchType.PERSISTENT_RECURSIVE)));
+    }
+
     /** Servers withhold the events of a znode that the client may not read. */
     @Test
     void aGroupReportsAnUnreadableMember() throws Exception {
