@@ -26,7 +26,7 @@ public final class Balancer implements AutoCloseable {
     private Balancer(
             Client client, String path, Random chance, Consumer<ClientException> failed, @Nullable List<Acl> acl) {
         turn = new AtomicInteger(chance.nextInt(Integer.MAX_VALUE));
-        group = Group.follow(client, path, members -> {}, failed, acl);
+        group = new Group(client, path, null, failed, acl);
     }
 
     /**

@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class Group implements AutoCloseable {
     private final Subscription<SortedMap<String, String>> subscription;
 
-    private Group(
+    /** @param listener null if the caller only uses {@link #members} */
+    Group(
             Client client,
             String path,
-            Consumer<SortedMap<String, String>> listener,
+            @Nullable Consumer<SortedMap<String, String>> listener,
             Consumer<ClientException> failed,
             @Nullable List<Acl> acl) {
         Requests.of(client).withAcl(acl).ensure(path);

@@ -17,7 +17,7 @@ final class ListenerCalls<T> {
     private static final Duration FIRST_CALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final Client client;
-    private final Consumer<T> listener;
+    private final @Nullable Consumer<T> listener;
     private final Consumer<ClientException> failed;
     private volatile boolean closed;
 
@@ -27,21 +27,29 @@ final class ListenerCalls<T> {
     /** Whether a call is running or scheduled. The first call is due from the start. */
     private boolean busy = true;
 
-    ListenerCalls(Client client, Consumer<T> listener, Consumer<ClientException> failed) {
+    ListenerCalls(Client client, @Nullable Consumer<T> listener, Consumer<ClientException> failed) {
         this.client = client;
         this.listener = listener;
         this.failed = failed;
     }
 
-    /** Calls the listener and waits for it; see {@link AwaitedCallback}. */
+    /** Calls the listener, if there is one, and waits for it; see {@link AwaitedCallback}. */
     void first(T value) {
-        new AwaitedCallback(client, () -> run(() -> listener.accept(value)))
-                .run(FIRST_START_TIMEOUT, FIRST_CALL_TIMEOUT);
+        Consumer<T> target = listener;
+        if (target == null) {
+            finished();
+            return;
+        }
+        new AwaitedCallback(client, () -> run(() -> target.accept(value))).run(FIRST_START_TIMEOUT, FIRST_CALL_TIMEOUT);
     }
 
     void next(T value) {
+        Consumer<T> target = listener;
+        if (target == null) {
+            return;
+        }
         synchronized (this) {
-            valueCall = () -> listener.accept(value);
+            valueCall = () -> target.accept(value);
         }
         schedule();
     }

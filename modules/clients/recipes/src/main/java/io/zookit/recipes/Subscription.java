@@ -54,7 +54,11 @@ final class Subscription<T> implements AutoCloseable {
     private boolean stale;
 
     private Subscription(
-            Client client, String path, Reader<T> reader, Consumer<T> listener, Consumer<ClientException> failed) {
+            Client client,
+            String path,
+            Reader<T> reader,
+            @Nullable Consumer<T> listener,
+            Consumer<ClientException> failed) {
         this.client = client.direct();
         this.path = path;
         this.reader = reader;
@@ -66,12 +70,16 @@ final class Subscription<T> implements AutoCloseable {
      * Subscribes, and returns after the listener has received the first value.
      *
      * @param path the watched znode
-     * @param listener receives the values; see {@link ListenerCalls}. If it throws, the client logs the exception and the subscription continues
+     * @param listener receives the values, unless it is null; see {@link ListenerCalls}. If it throws, the client logs the exception and the subscription continues
      * @param failed receives the failure that ends the subscription, once
      * @throws ClientException if the first read fails
      */
     static <T> Subscription<T> start(
-            Client client, String path, Reader<T> reader, Consumer<T> listener, Consumer<ClientException> failed) {
+            Client client,
+            String path,
+            Reader<T> reader,
+            @Nullable Consumer<T> listener,
+            Consumer<ClientException> failed) {
         Subscription<T> subscription = new Subscription<>(client, path, reader, listener, failed);
         subscription.client.addStateListener(subscription.sessionListener);
         subscription.client.later(subscription::read);

@@ -10,6 +10,7 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +52,26 @@ class BlockedCallbackTest {
         blockCallbacks(client, 16);
         assertTrue(useEveryRecipe());
         unblock.release();
+    }
+
+    /** A thread parks about once for each response, and 20 times before it gives up on the callback thread. */
+    @Test
+    void aBalancerDoesNotWaitForTheCallbackThread() {
+        Group.join(client, "/group", "name", "address").orElseThrow();
+        client.later(unblock::acquireUninterruptibly);
+        long before = waitedCount();
+        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), failure -> {})) {
+            long waits = waitedCount() - before;
+            unblock.release();
+            assertTrue(waits < 20, waits + " waits");
+            assertEquals(Optional.of("address"), balancer.next());
+        }
+    }
+
+    private static long waitedCount() {
+        return ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().getId())
+                .getWaitedCount();
     }
 
     @Test
