@@ -67,16 +67,25 @@ final class DerivedCheck {
 
     /**
      * Checks the configuration that the unit's drop-in files select. It does not access the data directory, which belongs to the unit's user.
-     * If the unit does not show its configuration directory, the result is inconclusive.
+     * If the unit does not show its configuration directory, the result is inconclusive. The same applies if it sets
+     * {@code ZOOCFG}, or if an {@code EnvironmentFile}, which overrides {@code Environment}, may set either variable.
      *
      * @param quote the quote that encloses the remote command, if any
      */
     private static String ofUnit(String prefix, String quote) {
-        String readDirectory = prefix + "systemctl show -p Environment zookit" + quote
-                + " | sed -n 's/.*[= ]ZOOCFGDIR=\\([^ ]*\\).*/\\1/p'";
-        return "config=$(" + readDirectory + "); : \"${config:?cannot read ZOOCFGDIR from the unit zookit}\"; " + prefix
-                + "/opt/zookit/bin/zkTool.sh --config " + quote + "$config" + quote + " check-config --config-only"
-                + quote;
+        return String.join(
+                "; ",
+                "unit=$(" + prefix + "systemctl show -p Environment -p EnvironmentFiles zookit" + quote + ")",
+                "set -f",
+                "for file in $(echo \"$unit\" | sed -n 's/^EnvironmentFiles*=\\([^ ]*\\).*/\\1/p')",
+                "do count=$(" + prefix + "grep -c ZOOCFG " + quote + "$file)",
+                "[ \"$count\" = 0 ] || { echo \"the unit zookit may take ZOOCFGDIR or ZOOCFG from its EnvironmentFile $file\"; exit 2; }",
+                "done",
+                "case $unit in *ZOOCFG=*) echo 'the unit zookit sets ZOOCFG'; exit 2; esac",
+                "config=$(echo \"$unit\" | sed -n 's/.*[= ]ZOOCFGDIR=\\([^ ]*\\).*/\\1/p')",
+                ": \"${config:?cannot read ZOOCFGDIR from the unit zookit}\"",
+                prefix + "/opt/zookit/bin/zkTool.sh --config " + quote + "$config" + quote
+                        + " check-config --config-only" + quote);
     }
 
     private static Optional<String> ofScript(Matcher script) {

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DerivedCheckTest {
     private static void assertDerived(String start, String check) {
@@ -48,10 +51,29 @@ class DerivedCheckTest {
         }
     }
 
-    /** Runs the derived check with a shell function in place of ssh, which prints its arguments, and returns the output. */
+    @Test
+    void aUnitThatMaySelectAnotherFileIsNotChecked(@TempDir Path directory) throws Exception {
+        Path heap = Files.writeString(directory.resolve("heap.env"), "ZK_SERVER_HEAP=500\n");
+        Path overriding = Files.writeString(directory.resolve("zk.env"), "ZOOCFGDIR=/etc/zk\n");
+        String unit = "Environment=ZOOCFGDIR=/etc/zookit\nEnvironmentFiles=" + heap + " (ignore_errors=no)";
+        for (String quote : List.of("", "'", "\"")) {
+            String start = "ssh host " + quote + "sudo systemctl start zookit" + quote;
+            assertTrue(remoteCheck(start, unit, true).contains("--config /etc/zookit check-config"));
+            for (Path file : List.of(overriding, directory.resolve("missing.env"))) {
+                String output = remoteCheck(start, unit + "\nEnvironmentFiles=" + file + " (ignore_errors=yes)", false);
+                assertTrue(output.contains("EnvironmentFile " + file), output);
+                assertFalse(DerivedCheck.isConclusive(2, output));
+            }
+            assertEquals(
+                    "the unit zookit sets ZOOCFG\n",
+                    remoteCheck(start, "Environment=ZOOCFGDIR=/etc/zk ZOOCFG=one.cfg", false));
+        }
+    }
+
+    /** Runs the derived check with a shell function in place of ssh, which prints the call of zkTool.sh, and returns the output. */
     private static String remoteCheck(String start, String unitEnvironment, boolean succeeds) throws Exception {
-        String ssh =
-                "ssh() { case $* in *'systemctl show'*) echo " + unitEnvironment + " ;; *) echo \"$*\" ;; esac; }; ";
+        String ssh = "sudo() { \"$@\"; }; systemctl() { echo '" + unitEnvironment + "'; }; "
+                + "ssh() { case $* in *zkTool.sh*) echo \"$*\" ;; *) shift; eval \"$*\" ;; esac; }; ";
         Process shell = new ProcessBuilder(
                         "sh", "-c", ssh + DerivedCheck.of(start).orElseThrow())
                 .redirectErrorStream(true)
