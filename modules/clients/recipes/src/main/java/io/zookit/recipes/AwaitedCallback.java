@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>An earlier callback may be waiting for the caller. If the callback does not start in time, the caller runs it.
+ *   <li>No other thread can run the code of a class that the caller is initializing, so the caller then runs the callback.
  *   <li>The callback itself may be waiting for the caller. The caller stops waiting if it holds a lock that the callback
  *       needs, or after a timeout, because other dependencies cannot be detected.
  * </ul>
@@ -42,7 +43,7 @@ final class AwaitedCallback {
      * @throws ClientException if the caller is interrupted
      */
     void run(Duration startTimeout, Duration timeout) {
-        if (client.isCallbackThread()) {
+        if (client.isCallbackThread() || isInStaticInitializer()) {
             runUnlessStarted();
             return;
         }
@@ -88,6 +89,11 @@ final class AwaitedCallback {
             Thread.currentThread().interrupt();
             return Client.await(returned);
         }
+    }
+
+    private static boolean isInStaticInitializer() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
     }
 
     private static boolean waitsForLockOfCaller(Thread thread) {

@@ -26,8 +26,8 @@ public final class Configuration implements AutoCloseable {
      * client's callback thread.
      *
      * <p>This method waits for the listener's first call, with two exceptions that prevent deadlocks. If other callbacks delay that
-     * call by a second, the calling thread makes it. If the listener needs a lock that the calling thread holds, or takes
-     * 30 seconds, this method returns before the listener does.
+     * call by a second, or in a static initializer, the calling thread makes it. If the listener needs a lock that the calling
+     * thread holds, or takes 30 seconds, this method returns before the listener does.
      *
      * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
      *     receive only the last

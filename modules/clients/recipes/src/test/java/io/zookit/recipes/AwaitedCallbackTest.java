@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class AwaitedCallbackTest {
     private static final Duration NEVER = Duration.ofDays(1);
+    private static final ThreadLocal<AwaitedCallbackTest> CURRENT = new ThreadLocal<>();
 
     /** For each call, whether it ran on the callback thread. */
     private final List<Boolean> calls = new CopyOnWriteArrayList<>();
@@ -69,6 +70,26 @@ class AwaitedCallbackTest {
         assertEquals(List.of(false), calls);
         finishCallbacks();
         assertEquals(List.of(false), calls);
+    }
+
+    @Test
+    void runsOnTheCallerInAStaticInitializer() {
+        CURRENT.set(this);
+        try {
+            assertEquals(List.of(false), Singleton.CALLS_AT_RETURN);
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    private static final class Singleton {
+        static final List<Boolean> CALLS_AT_RETURN = initialize(CURRENT.get());
+
+        private static List<Boolean> initialize(AwaitedCallbackTest test) {
+            // Unlike a method reference, the lambda is code of this class.
+            new AwaitedCallback(test.client, () -> test.recordCall()).run(NEVER, Duration.ZERO);
+            return List.copyOf(test.calls);
+        }
     }
 
     @Test
