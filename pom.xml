@@ -701,6 +701,7 @@
                 <module>modules/testing/pipeline-fixtures</module>
                 <module>modules/testing/local-server</module>
                 <module>modules/testing/apache-server</module>
+                <module>modules/testing/ports</module>
                 <module>modules/testing/simulator</module>
                 <module>modules/testing/junit</module>
                 <module>modules/testing/test-server</module>

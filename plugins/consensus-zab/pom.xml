@@ -112,6 +112,12 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-ports</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.jetbrains.lincheck</groupId>
                     <artifactId>lincheck</artifactId>
                     <scope>test</scope>

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.GatewayProcess;
-import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
+import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,10 +2,10 @@ package io.zookit.assembly.migration;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

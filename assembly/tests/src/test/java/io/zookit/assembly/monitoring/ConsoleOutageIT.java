@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.zookit.assembly.fixture.Chromium;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.HttpPage;
-import io.zookit.assembly.fixture.Ports;
+import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.zookit.assembly.procedures;
 
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Keys;
-import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Timing;
 import io.zookit.assembly.procedures.Procedure.Option;
+import io.zookit.ports.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

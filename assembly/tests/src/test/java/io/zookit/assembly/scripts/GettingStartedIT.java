@@ -1,10 +1,10 @@
 package io.zookit.assembly.scripts;
 
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

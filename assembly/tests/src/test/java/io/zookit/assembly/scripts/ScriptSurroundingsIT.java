@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Ports;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
+import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

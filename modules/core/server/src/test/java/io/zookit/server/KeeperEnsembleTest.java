@@ -48,7 +48,7 @@ class KeeperEnsembleTest {
             }
 
             ensemble.stop(first);
-            ensemble.awaitAnyLeader();
+            ensemble.awaitServing();
             int second = ensemble.leader();
             int follower = 3 - first - second;
             try (KeeperClient client = new KeeperClient(ensemble.address(follower))) {

@@ -364,7 +364,7 @@ class LocalSessionsTest {
                 RawClient looking = RawClient.open(ensemble.address(0))) {
             for (int place = 0; place < 3; place++) {
                 try (RawClient silent = RawClient.connect(ensemble.address(place))) {
-                    silent.handshake(0, 300, 0, new byte[16]);
+                    silent.handshake(0, 1_000, 0, new byte[16]);
                     String path = "/silent-" + place;
                     assertEquals(0, silent.create(path, "", EPHEMERAL).error());
                     assertTrue(silent.isClosedByServer());

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
+import io.zookit.ports.Ports;
 import io.zookit.server.RawClient.Frame;
 import io.zookit.wire.JuteReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,18 +48,11 @@ class ReconfigurationTest {
     }
 
     private void startThree(String reconfigEnabled, String roleOfTheThird) throws Exception {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
+
         for (int id = 1; id <= 3; id++) {
-            int quorumPort = sockets.get(2 * id - 2).getLocalPort();
-            int electionPort = sockets.get(2 * id - 1).getLocalPort();
+
             String role = id == 3 ? roleOfTheThird : "participant";
-            lines.add("server.%d=127.0.0.1:%d:%d:%s".formatted(id, quorumPort, electionPort, role));
-        }
-        for (ServerSocket socket : sockets) {
-            socket.close();
+            lines.add("server.%d=127.0.0.1:%d:%d:%s".formatted(id, Ports.free(), Ports.free(), role));
         }
         for (int id = 1; id <= 3; id++) {
             Path data = Files.createDirectories(directory.resolve("server-" + id));

@@ -67,9 +67,9 @@ class SessionTest {
     @Test
     void aClientThatPingsDoesNotExpire() {
         try (RawClient client = RawClient.connect(server.address())) {
-            assertEquals(200, client.handshake(0, 1, 0, new byte[16]).timeoutMillis(), "two ticks are the least");
+            assertEquals(1_000, client.handshake(0, 1_000, 0, new byte[16]).timeoutMillis());
             client.create("/mine", "", 1);
-            long until = System.nanoTime() + 1_500_000_000L;
+            long until = System.nanoTime() + 2_500_000_000L;
             while (System.nanoTime() < until) {
                 assertEquals(Xid.PING, client.call(OpCode.PING, writer -> {}).xid());
             }
@@ -79,6 +79,9 @@ class SessionTest {
 
     @Test
     void theTimeoutIsNegotiatedWithinTheBounds() {
+        try (RawClient client = RawClient.connect(server.address())) {
+            assertEquals(200, client.handshake(0, 1, 0, new byte[16]).timeoutMillis(), "two ticks are the least");
+        }
         try (RawClient client = RawClient.connect(server.address())) {
             assertEquals(
                     20_000,

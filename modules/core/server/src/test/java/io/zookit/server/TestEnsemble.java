@@ -1,11 +1,11 @@
 package io.zookit.server;
 
 import io.zookit.kernel.PluginSource;
+import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +48,9 @@ final class TestEnsemble implements AutoCloseable {
         for (int i = 0; i < keysAndValues.length; i += 2) {
             ensemble.settings.put(keysAndValues[i], keysAndValues[i + 1]);
         }
-        int[] ports = freePorts(2 * members);
+
         for (int place = 0; place < members; place++) {
-            ensemble.settings.put(
-                    "server." + (place + 1), "127.0.0.1:" + ports[2 * place] + ":" + ports[2 * place + 1]);
+            ensemble.settings.put("server." + (place + 1), "127.0.0.1:" + Ports.free() + ":" + Ports.free());
             ensemble.servers.add(null);
         }
         for (int place = 0; place < members; place++) {
@@ -60,26 +60,9 @@ final class TestEnsemble implements AutoCloseable {
         return ensemble;
     }
 
-    /** All open at once, so that they differ. */
-    private static int[] freePorts(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            int[] ports = sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-            return ports;
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
     /** Starts a server that does not run. */
     void start(int place) {
-        Path data = directory.resolve("server-" + (place + 1));
+        Path data = dataDir(place);
         try {
             Files.createDirectories(data);
             Files.writeString(data.resolve("myid"), Integer.toString(place + 1));
@@ -96,18 +79,44 @@ final class TestEnsemble implements AutoCloseable {
         settings.put(key, value);
     }
 
-    /** Waits until one of the running servers leads, and all of them serve. */
-    void awaitAnyLeader() {
+    /** Waits until one of the running servers leads, and all of them serve. Followers keep their role briefly after their leader stops. */
+    void awaitServing() {
+        await("no leader was elected", () -> IntStream.range(0, servers.size())
+                .anyMatch(place ->
+                        servers.get(place) != null && sendCommand(place, "srvr").contains("Mode: leader")));
+        for (int place = 0; place < servers.size(); place++) {
+            if (servers.get(place) != null) {
+                awaitAnswer(place, "srvr", "Mode: ");
+                awaitSynchronizationStored(place);
+            }
+        }
+    }
+
+    /** Waits until a member could vote after a restart. One that has joined without data serves before it has stored that. */
+    private void awaitSynchronizationStored(int place) {
+        Path mark = dataDir(place).resolve("mapdb-1/value.unsynced");
+        await(mark + " is still set", () -> {
+            try {
+                return Files.notExists(mark)
+                        || Files.readString(mark, StandardCharsets.ISO_8859_1).endsWith("no");
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        });
+    }
+
+    private Path dataDir(int place) {
+        return directory.resolve("server-" + (place + 1));
+    }
+
+    private static void await(String failure, BooleanSupplier condition) {
         long end = System.nanoTime() + PATIENCE_NANOS;
-        while (IntStream.range(0, servers.size())
-                .noneMatch(place ->
-                        servers.get(place) != null && sendCommand(place, "srvr").contains("Mode: leader"))) {
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("no leader was elected");
+                throw new AssertionError(failure);
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        awaitServing();
     }
 
     /** Stops a server. */
@@ -131,15 +140,6 @@ final class TestEnsemble implements AutoCloseable {
         try (RawClient client = RawClient.connect(address(place))) {
             client.sendBytes(RawClient.word(word));
             return client.readText();
-        }
-    }
-
-    /** Waits until every server that runs has a role. */
-    void awaitServing() {
-        for (int place = 0; place < servers.size(); place++) {
-            if (servers.get(place) != null) {
-                awaitAnswer(place, "srvr", "Mode: ");
-            }
         }
     }
 

@@ -219,6 +219,7 @@ class DirectoriesTest {
             String status = ToolRun.of("status", ensemble.addresses()).output();
             assertTrue(status.contains("files on server 1, server 2; mapdb on server 3"), status);
             znodes.write(member, 3);
+            member.awaitStored(member.zxid());
             member.stop();
             Clutter.LINKS.addTo(member, member.image());
             member.start().awaitServing().stop();
@@ -247,6 +248,9 @@ class DirectoriesTest {
     void aMemberWhoseOnlySnapshotIsDamagedLeadsAnEmptyOne(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             ensemble.start(1, 2, 3);
+            for (int id = 1; id <= 3; id++) {
+                ensemble.server(id).awaitSynchronizationStored();
+            }
             ensemble.stop();
             ensemble.start(1, 2);
             Server member = ensemble.server(1);
@@ -347,6 +351,7 @@ class DirectoriesTest {
             ensemble.start(1, 2, 3);
             Server member = ensemble.server(1);
             znodes.write(member, 3);
+            member.awaitStored(member.zxid());
             member.stop();
             member.set(KEY, null).convertFrom("files").expect(0, "compared");
             rename(member, "mapdb-1", "lost");

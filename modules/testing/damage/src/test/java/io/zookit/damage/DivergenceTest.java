@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.ToolRun;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import io.zookit.ports.Ports;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.LogReader;
@@ -45,6 +46,7 @@ class DivergenceTest {
         wrong = ensemble.server(3);
         ensemble.start(1, 2, 3);
         znodes.write(wrong, 10);
+        ensemble.awaitStored();
         for (int id = 1; id <= 3; id++) {
             Server server = ensemble.server(id);
             long zxid = wrong.zxid();
@@ -231,7 +233,7 @@ class DivergenceTest {
     @Test
     void observerBehindAnObserverMasterIsRepaired() throws IOException {
         alterLog(wrong);
-        int masterPort = Server.freePort();
+        int masterPort = Ports.free();
         String line = wrong.config().text("server.3").orElseThrow() + ":observer";
         for (int id = 1; id <= 3; id++) {
             ensemble.server(id).set("reconfigEnabled", false).set("server.3", line);

@@ -1,5 +1,6 @@
 package io.zookit.damage;
 
+import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class Ensemble implements AutoCloseable {
                     .set("consensus.zab.heartbeatTimeout", 20_000));
         }
         for (int id = 1; id <= size; id++) {
-            String line = "127.0.0.1:" + Server.freePort() + ":" + Server.freePort();
+            String line = "127.0.0.1:" + Ports.free() + ":" + Ports.free();
             for (Server server : servers) {
                 server.set("server." + id, line);
             }
@@ -38,6 +39,12 @@ final class Ensemble implements AutoCloseable {
     void start(int... ids) {
         IntStream.of(ids).forEach(id -> server(id).start());
         IntStream.of(ids).forEach(id -> server(id).awaitServing());
+    }
+
+    /** Waits until every server has stored what any of them has applied. All of them must be serving. */
+    void awaitStored() {
+        long zxid = servers.stream().mapToLong(Server::zxid).max().orElseThrow();
+        servers.forEach(server -> server.awaitStored(zxid));
     }
 
     String addresses() {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.ToolRun;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.StoredValues;
+import io.zookit.ports.Ports;
 import io.zookit.server.repair.DirectorySite;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.ServerClock;
@@ -43,6 +44,7 @@ class RepairTest {
         Ensemble ensemble = new Ensemble(directory, layout, size);
         ensemble.start(IntStream.rangeClosed(1, size).toArray());
         znodes.write(ensemble.server(1), 10);
+        ensemble.awaitStored();
         ensemble.stop();
         return ensemble;
     }
@@ -115,6 +117,7 @@ class RepairTest {
             ensemble.start(2, 3);
             Server member = ensemble.server(1).start();
             znodes.write(member, 10);
+            member.awaitStored(member.zxid());
             member.stop();
             FileDamage.FLIP_AT_START.apply(member, "mapdb-1/" + value, new byte[0]);
             znodes.assertComplete(member.start());
@@ -168,7 +171,7 @@ class RepairTest {
             assertTrue(assertThrows(CorruptStorageException.class, member::start)
                     .getMessage()
                     .contains("force-quorum"));
-            member.set("server.2", "127.0.0.1:" + Server.freePort() + ":" + Server.freePort() + ":observer")
+            member.set("server.2", "127.0.0.1:" + Ports.free() + ":" + Ports.free() + ":observer")
                     .tool("check-config")
                     .expect(2, "force-quorum");
             member.tool("force-quorum", "--yes").expect(0, "is damaged");
@@ -183,6 +186,7 @@ class RepairTest {
             damage(member);
             ensemble.start(1, 2, 3);
             znodes.write(member, 10);
+            member.awaitStored(member.zxid());
             member.stop();
             damage(member);
             member.start().awaitStatus("repair_obstacle=repair.maxPerDay");
@@ -366,6 +370,7 @@ class RepairTest {
             Files.createFile(member.dataDir.resolve(store).resolve(FileEngine.FAILS_TO_OPEN));
             ensemble.start(1, 2, 3);
             znodes.assertComplete(member);
+            member.awaitStored(member.zxid());
 
             Files.createFile(member.dataDir.resolve(store).resolve(FileEngine.FAILS_TO_WRITE));
             Server leader = ensemble.server(ensemble.server(2).role() == Role.LEADING ? 2 : 3);

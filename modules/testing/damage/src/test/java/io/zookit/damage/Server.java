@@ -10,27 +10,27 @@ import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
+import io.zookit.model.Zxid;
+import io.zookit.ports.Ports;
 import io.zookit.server.ZookitServer;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageArchive;
 import io.zookit.status.FourLetterClient;
 import io.zookit.status.MemberStatus;
 import io.zookit.storage.framed.FramedStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -38,13 +38,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A server in this JVM, with its configuration file and data. It can be started repeatedly. */
 final class Server implements AutoCloseable {
-    /** The ports are below the ephemeral range, so that nothing else takes them while a server is down. */
-    private static final AtomicInteger NEXT_PORT = new AtomicInteger(new Random().nextInt(5_000, 9_000));
 
     private static final int BUILT_IN_ZNODES = 4;
 
     final Path dataDir;
-    final int port = freePort();
+    final int port = Ports.free();
     final FailingDisk disk = new FailingDisk();
     private final PluginSource plugins = StoragePlugins.on(disk);
     private final Path configFile;
@@ -69,18 +67,6 @@ final class Server implements AutoCloseable {
                                 directory.resolve("keys"), Base64.getEncoder().encodeToString(new byte[32])))
                 .set("4lw.commands.whitelist", "*")
                 .set("tickTime", 2_000);
-    }
-
-    static int freePort() {
-        while (true) {
-            try (ServerSocket probe =
-                    new ServerSocket(NEXT_PORT.incrementAndGet(), 1, InetAddress.getLoopbackAddress())) {
-                return probe.getLocalPort();
-            } catch (BindException inUse) { // The next port is tried.
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-        }
     }
 
     /** Sets a key for the next start, or removes it if the value is null. */
@@ -221,6 +207,43 @@ final class Server implements AutoCloseable {
         long zxid = zxid();
         await("the durable position", () -> durableZxid() >= zxid);
         return image();
+    }
+
+    /**
+     * Waits until the log of this member has a transaction, and its first commit is recorded. A member applies what the others have
+     * committed without waiting for its own disk, and a stop drops the writes that are still queued.
+     */
+    void awaitStored(long zxid) {
+        await("server " + port + " to store " + Zxid.text(zxid), () -> {
+            long durable = durableZxid();
+            return durable >= zxid || (durable > 0 && hasLogged(zxid));
+        });
+    }
+
+    /** Waits until this member could vote after a restart. One that has joined without data serves before it has stored that. */
+    void awaitSynchronizationStored() {
+        await(
+                "server " + port + " to remove its sync mark",
+                () -> !new StoredValues(StoredValues.withoutOpening(storage()), "").isIncomplete());
+    }
+
+    /** Reads the log if the storage allows that, because the durable position follows it only after two seconds. */
+    private boolean hasLogged(long zxid) {
+        StorageArchive archive = storage().archive().orElse(null);
+        return archive != null && archive.segments().stream().anyMatch(segment -> reaches(archive, segment, zxid));
+    }
+
+    private static boolean reaches(StorageArchive archive, StorageArchive.Segment segment, long zxid) {
+        try (LogReader reader = archive.read(segment).orElse(null)) {
+            while (reader != null && reader.next()) {
+                if (reader.zxid() >= zxid) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (CorruptStorageException partlyWritten) {
+            return false;
+        }
     }
 
     private long durableZxid() {

@@ -3,6 +3,7 @@ package io.zookit.differential;
 import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
+import io.zookit.ports.Ports;
 import io.zookit.server.ZookitServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +45,7 @@ final class OwnServer implements AutoCloseable {
 
     private static OwnServer startProcess(Path distribution, Path directory, Map<String, String> settings)
             throws IOException {
-        int port = ServerPair.freePort();
+        int port = Ports.free();
         List<String> lines = new ArrayList<>(List.of(
                 "dataDir=" + directory.resolve("zookit"),
                 "clientPort=" + port,

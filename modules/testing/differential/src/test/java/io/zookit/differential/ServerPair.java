@@ -1,10 +1,9 @@
 package io.zookit.differential;
 
 import io.zookit.apacheserver.ApacheProcess;
+import io.zookit.ports.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -44,7 +43,7 @@ final class ServerPair implements AutoCloseable {
         ApacheProcess apache = new ApacheProcess(
                 directory.resolve("apache"),
                 1,
-                freePort(),
+                Ports.free(),
                 lines.toString(),
                 "-Dfile.encoding=UTF-8",
                 "-Dznode.container.checkIntervalMs=86400000");
@@ -86,12 +85,6 @@ final class ServerPair implements AutoCloseable {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }
-        }
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

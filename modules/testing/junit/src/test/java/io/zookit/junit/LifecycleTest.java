@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.kernel.StartException;
+import io.zookit.ports.Ports;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.consensus.Consensus;
@@ -19,7 +20,6 @@ import io.zookit.spi.transport.TransportProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.util.List;
@@ -164,10 +164,7 @@ class LifecycleTest {
 
     @Test
     void aServerForTlsAloneKeepsItsPortOverARestart() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         memory.plugin(new Unencrypted()).set("secureClientPort", port);
         begin(memory);
         assertEquals("127.0.0.1:" + port, memory.connectString());

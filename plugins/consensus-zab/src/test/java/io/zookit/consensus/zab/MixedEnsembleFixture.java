@@ -1,19 +1,17 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.apacheserver.ApacheProcess;
+import io.zookit.ports.Ports;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.consensus.Role;
 import io.zookit.storage.memory.MemoryStorageProvider;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts up to four members, each either this plugin or Apache ZooKeeper, and stops them after each test. */
@@ -24,25 +22,13 @@ abstract class MixedEnsembleFixture {
     final MemoryStorageProvider memory = new MemoryStorageProvider();
     final List<AutoCloseable> open = new ArrayList<>();
     /** The quorum, election and client port of each member. */
-    int[] ports;
+    final int[] ports = IntStream.generate(Ports::free).limit(12).toArray();
 
     private final List<ApacheProcess> apaches = new ArrayList<>();
     private final boolean reconfigEnabled;
 
     MixedEnsembleFixture(boolean reconfigEnabled) {
         this.reconfigEnabled = reconfigEnabled;
-    }
-
-    @BeforeEach
-    void choosePorts() throws IOException {
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int i = 0; i < 12; i++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-        }
-        ports = sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package io.zookit.consensus.zab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.ports.Ports;
 import io.zookit.spi.PeerSockets;
 import io.zookit.tls.ConnectionFailures;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class PortListenerTest {
         PortListener listener;
         Thread thread;
         InetSocketAddress address;
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
             address = (InetSocketAddress) taken.getLocalSocketAddress();
             listener = listener(address, 0);
             thread = new Thread(listener::run);
@@ -77,10 +78,7 @@ class PortListenerTest {
 
     @Test
     void aNameThatCannotBeResolvedYetIsLookedUpAgainAndIsNoTry() throws Exception {
-        InetSocketAddress free;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = (InetSocketAddress) socket.getLocalSocketAddress();
-        }
+        InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
         AtomicInteger lookups = new AtomicInteger();
         PortListener listener = listener(
                 () -> lookups.incrementAndGet() == 1

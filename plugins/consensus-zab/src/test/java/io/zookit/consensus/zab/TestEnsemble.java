@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.ports.Ports;
 import io.zookit.spi.PeerSockets;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
@@ -90,7 +91,7 @@ final class TestEnsemble implements AutoCloseable {
 
     private int freePort() {
         try {
-            ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            ServerSocket socket = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress());
             held.put(socket.getLocalPort(), socket);
             return socket.getLocalPort();
         } catch (IOException e) {
