@@ -48,9 +48,7 @@ class ReconfigurationTest {
     }
 
     private void startThree(String reconfigEnabled, String roleOfTheThird) throws Exception {
-
         for (int id = 1; id <= 3; id++) {
-
             String role = id == 3 ? roleOfTheThird : "participant";
             lines.add("server.%d=127.0.0.1:%d:%d:%s".formatted(id, Ports.free(), Ports.free(), role));
         }

@@ -5,7 +5,6 @@ import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,22 +86,8 @@ final class TestEnsemble implements AutoCloseable {
         for (int place = 0; place < servers.size(); place++) {
             if (servers.get(place) != null) {
                 awaitAnswer(place, "srvr", "Mode: ");
-                awaitSynchronizationStored(place);
             }
         }
-    }
-
-    /** Waits until a member could vote after a restart. One that has joined without data serves before it has stored that. */
-    private void awaitSynchronizationStored(int place) {
-        Path mark = dataDir(place).resolve("mapdb-1/value.unsynced");
-        await(mark + " is still set", () -> {
-            try {
-                return Files.notExists(mark)
-                        || Files.readString(mark, StandardCharsets.ISO_8859_1).endsWith("no");
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-        });
     }
 
     private Path dataDir(int place) {

@@ -33,6 +33,7 @@ final class Roles implements Transitions {
     private final OutageScope outage;
     private ActiveRole role = new ActiveRole();
     private long lastLeaderLink;
+    private boolean established;
     private boolean serving;
 
     Roles(
@@ -69,13 +70,13 @@ final class Roles implements Transitions {
     /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */
     void voteReceived(long serverId, ElectionNotification vote) {
         outage.voteReceived(serverId, vote);
-        if (serving
+        if (established
                 && vote.state() != PeerState.LOOKING
                 && vote.leader() == role.leader()
                 && vote.peerEpoch() == storage.epochs().current()) {
             election.adoptOriginOf(serverId);
         }
-        if (serving || vote.state() != PeerState.LEADING || !retries.avoids(serverId, vote.peerEpoch())) {
+        if (established || vote.state() != PeerState.LEADING || !retries.avoids(serverId, vote.peerEpoch())) {
             role.voteReceived(serverId, vote);
         }
     }
@@ -116,21 +117,26 @@ final class Roles implements Transitions {
     }
 
     @Override
-    public void serve(long epoch) {
-        serving = true;
+    public void establish(long epoch) {
+        established = true;
         members.served();
         storage.fork().clear();
-        outage.serviceStarted(epoch, role.leader());
         election.eligibility().restore();
         storage.floor().resetConflicts();
         election.established(epoch);
+    }
+
+    @Override
+    public void serve(long epoch) {
+        serving = true;
+        outage.serviceStarted(epoch, role.leader());
         effects.roleChanged(role.state(), epoch, role.leader());
     }
 
     @Override
     public void startElection(String reason) {
         effects.electionStarted(reason);
-        retries.attemptEnded(serving);
+        retries.attemptEnded(established);
         if (role.isDeposedByPause()) {
             retries.yieldElection();
         } else if (role.hasDeposedLeader()) {
@@ -177,6 +183,7 @@ final class Roles implements Transitions {
     }
 
     private void stopServing() {
+        established = false;
         if (serving) {
             serving = false;
             outage.serviceEnded(role);

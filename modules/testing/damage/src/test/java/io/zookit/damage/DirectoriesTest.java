@@ -248,9 +248,6 @@ class DirectoriesTest {
     void aMemberWhoseOnlySnapshotIsDamagedLeadsAnEmptyOne(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             ensemble.start(1, 2, 3);
-            for (int id = 1; id <= 3; id++) {
-                ensemble.server(id).awaitSynchronizationStored();
-            }
             ensemble.stop();
             ensemble.start(1, 2);
             Server member = ensemble.server(1);

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A server in this JVM, with its configuration file and data. It can be started repeatedly. */
 final class Server implements AutoCloseable {
-
     private static final int BUILT_IN_ZNODES = 4;
 
     final Path dataDir;
@@ -218,13 +217,6 @@ final class Server implements AutoCloseable {
             long durable = durableZxid();
             return durable >= zxid || (durable > 0 && hasLogged(zxid));
         });
-    }
-
-    /** Waits until this member could vote after a restart. One that has joined without data serves before it has stored that. */
-    void awaitSynchronizationStored() {
-        await(
-                "server " + port + " to remove its sync mark",
-                () -> !new StoredValues(StoredValues.withoutOpening(storage()), "").isIncomplete());
     }
 
     /** Reads the log if the storage allows that, because the durable position follows it only after two seconds. */

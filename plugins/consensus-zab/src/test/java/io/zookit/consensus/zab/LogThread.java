@@ -18,7 +18,7 @@ final class LogThread implements Runnable {
     private final LinkedBlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
     private final TransactionLog log;
     private final LongConsumer logged;
-    private boolean stopped;
+    private volatile boolean stopped;
 
     LogThread(TransactionLog log, LongConsumer logged) {
         this.log = log;
@@ -33,9 +33,9 @@ final class LogThread implements Runnable {
         queue.add(work);
     }
 
-    /** Ends the thread after the queued work, so that the next start finds what this server has received. */
     void stop() {
-        queue.add(() -> stopped = true);
+        stopped = true;
+        queue.add(() -> {});
     }
 
     @Override

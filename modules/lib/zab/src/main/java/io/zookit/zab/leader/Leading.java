@@ -294,6 +294,7 @@ public final class Leading extends ActiveRole {
         members.adopt(members.newest());
         publisher.publishIfDue();
         effects.deliver(ZabEffects.LOCAL, fencing);
+        transitions.establish(discovery.epoch());
         transitions.serve(discovery.epoch());
         for (Learner learner : learners.all()) {
             if (learner.step() == Learner.Step.SYNCED) {

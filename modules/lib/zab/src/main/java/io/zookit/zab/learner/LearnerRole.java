@@ -66,6 +66,9 @@ public final class LearnerRole extends ActiveRole {
      */
     private boolean established;
 
+    /** Whether UPTODATE has arrived, and the role has not been reported to the replica yet. */
+    private boolean awaitsService;
+
     /** The leader's {@link QuorumMessage.SessionFencing} message; {@code null} if the leader lacks that extension. */
     private QuorumMessage.@Nullable SessionFencing fencing;
 
@@ -356,16 +359,30 @@ public final class LearnerRole extends ActiveRole {
             master.begin(epoch, history.committedZxid(), link.isSupervised() ? fencing : null);
         }
         storage.commit(history.committedZxid());
+        transitions.establish(epoch);
+        awaitsService = true;
+        serveIfDurable();
+        election.exchangeOrigin(leader(), history.isSnapshot());
+        acks.start(handshake.committedAtNewLeader());
+        durableChanged();
+    }
+
+    /**
+     * Serves once the removal of the sync mark is durable. Operators take a serving member for one that can vote after a
+     * restart. Until then, this server already acknowledges proposals and responds to pings.
+     */
+    private void serveIfDurable() {
+        if (!awaitsService || hasEnded() || !storage.syncMark().isDurable()) {
+            return;
+        }
+        awaitsService = false;
         if (fencing != null) {
             effects.deliver(ZabEffects.LOCAL, fencing);
         }
         if (!link.isSupervised()) {
             reportUnsupervised();
         }
-        transitions.serve(epoch);
-        election.exchangeOrigin(leader(), history.isSnapshot());
-        acks.start(handshake.committedAtNewLeader());
-        durableChanged();
+        transitions.serve(handshake.epoch());
     }
 
     @Override
@@ -384,6 +401,7 @@ public final class LearnerRole extends ActiveRole {
     public void durableChanged() {
         handshake.durableChanged();
         applyCommits();
+        serveIfDurable();
         acks.sendDurable();
     }
 

@@ -13,7 +13,10 @@ public interface Transitions {
     /** Starts a learner's synchronization with a leader that has a quorum. */
     void synchronize();
 
-    /** Starts serving in the current role. At this point the server has the history of a quorum. */
+    /** Records that a quorum has accepted the epoch, and that this server has its history. Restores the right to vote. */
+    void establish(long epoch);
+
+    /** Reports the role to the replica, which then serves clients. Follows {@link #establish}. */
     void serve(long epoch);
 
     /** Ends the current role and starts a new election. */
