@@ -247,6 +247,9 @@ public final class Simulation {
             world.network.latency(Availability.LATENCY);
             runFor(Nemesis.APART_MICROS_MAX);
             heal();
+        }
+        // A reconfiguration that was still under way may have left too few voters.
+        if (availability.injectsFault()) {
             if (TwinScenario.isPartOf(options)) {
                 new TwinScenario(world, this::runUntil).compare(members(), this::injectFaultsAgain);
             } else {
