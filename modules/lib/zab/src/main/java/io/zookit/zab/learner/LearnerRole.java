@@ -355,9 +355,6 @@ public final class LearnerRole extends ActiveRole {
         }
         link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));
         election.adoptOriginOf(leader());
-        if (master != null) {
-            master.begin(epoch, history.committedZxid(), link.isSupervised() ? fencing : null);
-        }
         storage.commit(history.committedZxid());
         transitions.establish(epoch);
         awaitsService = true;
@@ -376,6 +373,9 @@ public final class LearnerRole extends ActiveRole {
             return;
         }
         awaitsService = false;
+        if (master != null) {
+            master.begin(handshake.epoch(), history.committedZxid(), link.isSupervised() ? fencing : null);
+        }
         if (fencing != null) {
             effects.deliver(ZabEffects.LOCAL, fencing);
         }
