@@ -105,7 +105,7 @@ class EnsembleStartIT {
             ensemble.start(1);
             ensemble.start(3);
             String line = ensemble.member(3).process().awaitLine("Not voting in leader elections");
-            assertTrue(line.contains("server 1") && line.contains("initialize"), line);
+            assertTrue(line.contains("initialize"), line);
             assertTrue(ensemble.leader().isEmpty(), ensemble.text());
             // No member leads until the one comes back that knows, and then nothing is lost.
             ensemble.start(2);

@@ -66,12 +66,9 @@ class RollingEditIT {
             ensemble.member(2).end();
             first.end();
             first.start(without(ensemble.lines(first), ensemble.member(2)));
-            first.process().awaitLine("No quorum for");
+            first.process().awaitLine("no_previous_quorum");
             ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
-                    .expect(
-                            2,
-                            "no quorum of the previous voters",
-                            "stored-membership --replace on each remaining member");
+                    .expect(2, "no quorum of the previous voters", "stored-membership --replace CONFIG");
         }
     }
 

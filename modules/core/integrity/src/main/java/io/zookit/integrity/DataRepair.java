@@ -7,6 +7,8 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.Wait;
+import io.zookit.wire.WaitReason;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataRepair.class);
-    private static final String NO_LEADER = "the other members have no leader";
+    private static final Wait NO_LEADER = WaitReason.REPAIR_NEEDS_LEADER.with("the other members have no leader");
 
     private final StorageSite site;
     private final IntegrityOptions options;
@@ -52,7 +54,7 @@ public final class DataRepair implements AutoCloseable {
     /** Whether a write has reported damage, which the background check cannot see. */
     private volatile boolean writesFindDamage;
 
-    private volatile String obstacle = NO_LEADER;
+    private volatile Wait obstacle = NO_LEADER;
 
     /** @param files the plugin's storage, not yet open */
     public DataRepair(Storage files, StorageSite site, IntegrityOptions options) {
@@ -225,7 +227,7 @@ public final class DataRepair implements AutoCloseable {
     private void awaitRetry(Map<String, byte[]> kept, StorageException failure) {
         LOG.error("The repair cannot proceed: {}. Retrying later", failure.getMessage());
         filesDamaged = true;
-        obstacle = "the files cannot be replaced";
+        obstacle = WaitReason.REPAIR_BLOCKED.with("the files cannot be replaced");
         await(kept);
     }
 
@@ -281,34 +283,25 @@ public final class DataRepair implements AutoCloseable {
 
     /** Records that the consensus has no proof that the leader continues this member's history. */
     public void leaderRejected(String reason) {
-        if (!reason.equals(obstacle)) {
-            LOG.error(
-                    "Conflicting data in the ensemble: {}. Keeping the data ({}). If the leader's data is right, stop this server and"
-                            + " run zkTool.sh resync. Otherwise see \"Corruption\" in the runbook",
-                    reason,
-                    files.location());
-        }
-        obstacle = reason;
+        obstacle = WaitReason.REPAIR_WOULD_LOSE_DATA.with(reason);
     }
 
-    /** Returns whether the server may set its data aside by itself now. Logs the reason if not. */
+    /** Returns whether the server may set its data aside by itself now. If not, {@link #obstacle} gives the reason. */
     public boolean maySetAside() {
-        Optional<String> found = findObstacle();
-        if (found.isPresent() && !found.get().equals(obstacle)) {
-            LOG.error(
-                    "Cannot repair the data ({}): {}. Waiting; see \"Corruption\" in the runbook",
-                    files.location(),
-                    found.get());
-        }
+        Optional<Wait> found = findObstacle();
         obstacle = found.orElse(NO_LEADER);
         return found.isEmpty();
     }
 
-    private Optional<String> findObstacle() {
+    private Optional<Wait> findObstacle() {
         if (!options.autoRepair()) {
-            return Optional.of("repair.auto is false");
+            return Optional.of(WaitReason.REPAIR_NOT_AUTOMATIC.with("repair.auto is false"));
         }
-        return site.isAtRepairLimit() ? Optional.of("repair.maxPerDay is reached") : site.obstacle();
+        if (site.isAtRepairLimit()) {
+            return Optional.of(WaitReason.REPAIR_NOT_AUTOMATIC.with("repair.maxPerDay is reached"));
+        }
+        Optional<String> ofFiles = site.obstacle();
+        return ofFiles.map(WaitReason.REPAIR_BLOCKED::with);
     }
 
     /**
@@ -373,8 +366,8 @@ public final class DataRepair implements AutoCloseable {
         return filesDamaged ? DataState.DAMAGED : DataState.DIVERGED;
     }
 
-    /** Returns why a member with damaged or diverged data has not started its repair, as a phrase without paths. */
-    public String obstacle() {
+    /** Returns why a member with damaged or diverged data has not started its repair. */
+    public Wait obstacle() {
         return obstacle;
     }
 

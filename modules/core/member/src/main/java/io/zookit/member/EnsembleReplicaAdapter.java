@@ -25,6 +25,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.TxnCodec;
+import io.zookit.wire.WaitReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,6 +118,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         long committed = commit.committedZxid();
         if (changed != Role.LOOKING) {
             member.elections.ended(epoch, changed == Role.LEADING);
+            member.waitReport.clear();
             snapshots.resume();
             OptionalLong fencing = previousEpoch;
             previousEpoch = OptionalLong.empty();
@@ -337,6 +339,12 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     public void electionStarted(String reason) {
         member.elections.started(reason);
         updateReadOnlyMode(member.roles::electionStarted);
+    }
+
+    @Override
+    public void waiting(String reason, String detail) {
+        member.waitReport.update(
+                WaitReason.parse(reason).orElse(WaitReason.ELECTING).with(detail));
     }
 
     @Override

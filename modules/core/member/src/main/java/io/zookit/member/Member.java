@@ -19,6 +19,7 @@ import io.zookit.member.role.ElectionHistory;
 import io.zookit.member.role.ReadOnlyMode;
 import io.zookit.member.role.RoleTransitions;
 import io.zookit.member.role.StateReloader;
+import io.zookit.member.role.WaitReport;
 import io.zookit.member.session.ConnectionRetention;
 import io.zookit.member.session.MemberSessions;
 import io.zookit.member.session.SessionLeases;
@@ -77,6 +78,7 @@ public final class Member implements Replication {
     public final LeaderDigests digests;
     public final RoleTransitions roles;
     public final ElectionHistory elections;
+    public final WaitReport waitReport;
 
     final MemberChannel channel;
     final RequestForwarder forwarder;
@@ -198,6 +200,7 @@ public final class Member implements Replication {
                 core.snapshots,
                 loader::load);
         elections = new ElectionHistory(serverId, server.clock());
+        waitReport = new WaitReport(parts.repair(), server.clock());
         DataRepair repair = parts.repair();
         if (!repair.state().isTrusted()) {
             roles.dataIncomplete();

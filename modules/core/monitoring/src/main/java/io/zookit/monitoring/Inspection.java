@@ -17,6 +17,7 @@ import io.zookit.spi.metrics.Health;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.status.MemberStatus;
+import io.zookit.wire.Wait;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -113,9 +114,15 @@ public final class Inspection {
 
     private static Health readiness(ServerFacts facts) {
         if (!facts.serves()) {
+            Optional<Wait> wait = facts.currentWait();
+            String state =
+                    facts.readsOnly() ? "there is no leader; only clients that read are served" : "there is no leader";
             return new Health(
                     false,
-                    facts.readsOnly() ? "there is no leader; only clients that read are served" : "there is no leader");
+                    state
+                            + wait.filter(each -> !each.equals(Wait.ELECTING))
+                                    .map(each -> ". " + each.text())
+                                    .orElse(""));
         }
         if (facts.isDraining()) {
             return new Health(false, "the server is drained and accepts no clients");

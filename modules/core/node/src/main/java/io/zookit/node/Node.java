@@ -166,6 +166,11 @@ public final class Node implements AutoCloseable {
         return member == null;
     }
 
+    /** Returns why damaged or diverged data has not been repaired yet, and the remedy. */
+    public String repairAdvice() {
+        return core.parts.repair().obstacle().text();
+    }
+
     /** Returns whether the server can trust its data. */
     public DataState dataState() {
         return core.parts.repair().state().whileServing(role() != Role.LOOKING);

@@ -4,6 +4,7 @@ import io.zookit.member.Member;
 import io.zookit.member.peer.DigestReports;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.status.MemberStatus;
+import io.zookit.wire.Wait;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ final class EnsembleMemberFacts {
     @Nullable
     String lastTransfer() {
         return controller.lastTransfer();
+    }
+
+    Wait currentWait() {
+        return member.waitReport.current();
     }
 
     boolean isDraining() {

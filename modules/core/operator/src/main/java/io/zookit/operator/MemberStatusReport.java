@@ -54,9 +54,12 @@ record MemberStatusReport(
         DataState data = facts.dataState();
         status.set(Field.INTEGRITY, data.text());
         if (data.awaitsRepair()) {
-            status.set(Field.REPAIR_OBSTACLE, repair.obstacle());
+            status.set(Field.REPAIR_OBSTACLE, repair.obstacle().detail());
             repair.readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
         }
+        facts.currentWait()
+                .ifPresent(wait ->
+                        status.set(Field.WAIT_REASON, wait.reason().code()).set(Field.WAIT_ADVICE, wait.text()));
         if (ensemble != null) {
             status.set(Field.ID, options.machine().serverId())
                     .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)

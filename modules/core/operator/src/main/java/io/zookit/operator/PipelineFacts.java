@@ -30,11 +30,13 @@ import io.zookit.session.SessionTable;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
 import io.zookit.watch.WatchTable;
+import io.zookit.wire.Wait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,6 +100,11 @@ record PipelineFacts(
     @Override
     public boolean serves() {
         return role().serves();
+    }
+
+    @Override
+    public Optional<Wait> currentWait() {
+        return ensemble == null || serves() ? Optional.empty() : Optional.of(ensemble.currentWait());
     }
 
     @Override

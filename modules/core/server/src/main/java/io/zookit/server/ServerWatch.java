@@ -105,7 +105,11 @@ final class ServerWatch implements WatchedServer {
         Inspection running = inspection();
         DataState data = active().map(current -> current.node().dataState()).orElse(DataState.OK);
         if (data.awaitsRepair()) {
-            return new Health(false, "this member has " + data.text() + " data and is waiting for its repair");
+            return new Health(
+                    false,
+                    "this member has " + data.text() + " data and is waiting for its repair"
+                            + active().map(current -> ". " + current.node().repairAdvice())
+                                    .orElse(""));
         }
         return running == null ? new Health(false, recovery.text()) : running.readiness();
     }

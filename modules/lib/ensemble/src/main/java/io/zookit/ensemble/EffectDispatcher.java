@@ -13,11 +13,13 @@ import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.Wait;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +42,7 @@ final class EffectDispatcher implements ZabEffects {
     private final List<Integer> channelTypes;
     private @Nullable ZabNode node;
     private volatile String mode = "looking";
+    private String electionCause = "";
 
     EffectDispatcher(
             EnsembleReplica replica,
@@ -74,6 +77,14 @@ final class EffectDispatcher implements ZabEffects {
     private void updateStatus() {
         if (node != null) {
             status.update(node);
+        }
+    }
+
+    /** Reports to the replica why the node does not serve, if a report is due. */
+    void reportWait(ZabNode waiting) {
+        Optional<Wait> wait = waiting.pollWait(electionCause);
+        if (wait.isPresent()) {
+            replica.waiting(wait.get().reason().code(), wait.get().detail());
         }
     }
 
@@ -249,6 +260,7 @@ final class EffectDispatcher implements ZabEffects {
     @Override
     public void electionStarted(String reason) {
         LOG.info("Looking for a leader: {}", reason);
+        electionCause = reason;
         replica.electionStarted(reason);
     }
 
@@ -280,13 +292,11 @@ final class EffectDispatcher implements ZabEffects {
 
     @Override
     public void abstains(long serverId) {
-        missing.abstains(serverId);
         replica.dataIncomplete();
     }
 
     @Override
     public void awaitsRest() {
-        missing.awaitsRest();
         replica.dataIncomplete();
     }
 

@@ -17,19 +17,15 @@ import io.zookit.wire.MembershipRules;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.driver.LearnerCounts;
-import io.zookit.zab.driver.Phase;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs this server as a member of an ensemble, by connecting the Zab state machine to the storage, the peer connections
@@ -38,14 +34,12 @@ import org.slf4j.LoggerFactory;
  * event loop and the connections, and closes them.
  */
 public abstract class EnsembleMember implements EnsembleConsensus {
-    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
 
-    private final QuorumLossWarning quorumLoss;
     private final MemberSettings settings;
     private final LatestMembershipStatus status;
     private final MemberChanges changes;
     private volatile @Nullable Running running;
-    private volatile @Nullable ElectionObstacle obstacle;
+
     /** The start time of the current event loop cycle, which is precise enough for metrics. */
     private long cycleMillis;
 
@@ -67,7 +61,6 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     protected EnsembleMember(MemberSettings settings) {
         this.settings = settings;
-        this.quorumLoss = new QuorumLossWarning(settings.zab().observerLimits().shadow());
         this.status = new LatestMembershipStatus(settings.configured());
         this.changes = new MemberChanges(settings, status);
     }
@@ -213,21 +206,8 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                 publish(now.node(), attributes);
             }
             status.update(now.node());
-            obstacle = now.node().phase() == Phase.ELECTION
-                    ? new ElectionObstacle(
-                            now.node().hasForkConflict(),
-                            now.node().membership(),
-                            now.node().formerMemberships())
-                    : null;
             now.times().checkPhase(now.node(), cycleMillis);
-            quorumLoss
-                    .at(
-                            cycleMillis,
-                            now.node().phase(),
-                            now.node().membership(),
-                            now.node().formerMemberships(),
-                            now.node()::votersSilentSince)
-                    .ifPresent(warning -> LOG.warn("{}", warning));
+            now.dispatcher().reportWait(now.node());
         }
     }
 
@@ -251,11 +231,6 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     }
 
     // ---- thread-safe methods
-
-    /** Returns the cause and the remedy if this member cannot elect a leader until an operator acts. */
-    public Optional<String> electionObstacle() {
-        return Optional.ofNullable(obstacle).flatMap(ElectionObstacle::describe);
-    }
 
     /** Queues an event for the node on the event loop. */
     public void submit(Consumer<ZabNode> event) {

@@ -207,6 +207,7 @@ public record EnsembleStatus(
         fields.put("integrity", report.text(Field.INTEGRITY));
         Long readable = report.number(Field.READABLE_ZXID);
         fields.put("readable_zxid", readable == null ? null : Zxid.text(readable));
+        fields.put("wait_reason", report.text(Field.WAIT_REASON));
         fields.put("write", report.text(Field.WRITE));
         fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
         fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));

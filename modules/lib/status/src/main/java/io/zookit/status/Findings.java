@@ -52,19 +52,26 @@ final class Findings {
 
     private static String withoutLeader(MemberStatus report) {
         String integrity = String.valueOf(report.text(Field.INTEGRITY));
-        return switch (integrity) {
-            case "damaged", "diverged" -> awaitingRepair(report, integrity);
-            case "copying" -> "has incomplete data, and serves no clients until it has copied a leader's";
-            default -> "is running but has no leader";
-        };
+        String advice = report.text(Field.WAIT_ADVICE);
+        String state =
+                switch (integrity) {
+                    case "damaged", "diverged" -> awaitingRepair(report, integrity);
+                    case "copying" -> "has incomplete data, and serves no clients until it has copied a leader's";
+                    default -> "is running but has no leader";
+                };
+        return advice == null ? state : state + ". " + advice;
     }
 
     private static String awaitingRepair(MemberStatus report, String integrity) {
         Long readable = report.number(Field.READABLE_ZXID);
+        // Members up to 1.2.0 send no advice.
+        String obstacle = report.text(Field.WAIT_ADVICE) != null
+                ? ""
+                : ". Its repair is waiting because " + report.text(Field.REPAIR_OBSTACLE)
+                        + ". See \"Corruption\" in the runbook";
         return "has " + integrity + " data"
                 + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
-                + " and serves no clients. Its repair is waiting because " + report.text(Field.REPAIR_OBSTACLE)
-                + ". See \"Corruption\" in the runbook"
+                + " and serves no clients" + obstacle
                 + (integrity.equals("damaged")
                         ? ". Only if its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored"
                         : "");

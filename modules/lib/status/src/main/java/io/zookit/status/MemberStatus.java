@@ -67,7 +67,11 @@ public final class MemberStatus {
         INTEGRITY,
         /** Why a member with damaged or diverged data has not started its repair. */
         REPAIR_OBSTACLE,
-        /** The zxid up to which such a member's files can be read. */
+        /** The code of the {@link io.zookit.wire.WaitReason} of a member that does not serve. */
+        WAIT_REASON,
+        /** The cause and the remedy of that wait. */
+        WAIT_ADVICE,
+        /** The zxid up to which a damaged member's files can be read. */
         READABLE_ZXID,
         /** The time for which the transaction log has made no progress. */
         LOG_STALL_MILLIS,

@@ -15,11 +15,6 @@ public enum Fork {
     /** The key under which a server's storage keeps the value. */
     public static final String STORED_AS = "forked";
 
-    /** The cause and the remedy of a {@link #CONFLICT}, short enough for a readiness check. */
-    public static final String CONFLICT_ADVICE =
-            "this member's history has forked, so it does not vote. Back up the data, then empty the others or run"
-                    + " zkTool.sh resync here; see \"Resolving conflicting histories\" in docs/operate/membership.md";
-
     /** Returns the stored form for a history that ends with a zxid. */
     public String text(long lastZxid) {
         return name().toLowerCase(Locale.ROOT) + " " + Zxid.epoch(lastZxid);

@@ -2,6 +2,7 @@ package io.zookit.wire;
 
 import io.zookit.model.Zxid;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.zip.CRC32;
@@ -139,15 +140,13 @@ public final class MembershipRules {
         return required;
     }
 
-    /** Explains why lines can elect no leader under {@link #requiredQuorum}, even if all their voters run. */
-    public static Optional<String> missingQuorum(MembershipText lines, KnownMemberships known) {
+    /** Explains why some voters can elect no leader under {@link #requiredQuorum}. */
+    public static Optional<Wait> missingQuorum(Collection<Long> voters, KnownMemberships known) {
         return known.all().stream()
-                .filter(each -> !each.quorum().contains(lines.voters()))
+                .filter(each -> !each.quorum().holds(voters::contains))
                 .findFirst()
-                .map(former ->
-                        "the voters " + lines.voters() + " include no quorum of the previous voters " + former.voters()
-                                + ", which may have later writes. Restart all members with lines that list enough of those as voters. If they are stopped for good,"
-                                + " run zkTool.sh stored-membership --replace on each remaining member");
+                .map(former -> WaitReason.NO_PREVIOUS_QUORUM.with(
+                        "the voters " + voters + " are too few of " + former.voters()));
     }
 
     /**

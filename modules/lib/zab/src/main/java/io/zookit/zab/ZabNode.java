@@ -6,6 +6,7 @@ import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.Wait;
 import io.zookit.zab.driver.LearnerCounts;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.Phase;
@@ -28,6 +29,7 @@ import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -55,6 +57,7 @@ public final class ZabNode {
     private final EarlyLearners earlyLearners;
     private final Roles roles;
     private final VoteRouter votes;
+    private final WaitDiagnosis diagnosis;
     private final ActiveRole inactive = new ActiveRole();
     private @Nullable MembershipStatus status;
     private boolean started;
@@ -87,6 +90,7 @@ public final class ZabNode {
         RetryPolicy retries = new RetryPolicy(settings, clock, seed);
         roles = new Roles(settings, clock, effects, storage, members, election, directory, retries, earlyLearners);
         votes = new VoteRouter(storage, members, election, roles);
+        diagnosis = new WaitDiagnosis(clock, storage, members, election);
     }
 
     /**
@@ -109,11 +113,6 @@ public final class ZabNode {
     public void storedFork(Fork fork) {
         Check.state(!started, "the fork marker must be set before the start");
         storage.fork().recovered(fork);
-    }
-
-    /** Returns whether the fork marker is {@link Fork#CONFLICT}. */
-    public boolean hasForkConflict() {
-        return storage.fork().isConflict();
     }
 
     // ---- time
@@ -187,6 +186,7 @@ public final class ZabNode {
     /** Delivers a vote. {@code serverId} identifies the peer of the link, which need not be a member. */
     public void voteReceived(long serverId, ElectionNotification vote) {
         if (isRunning() && serverId != members.self()) {
+            diagnosis.voteReceived(serverId, vote);
             votes.received(serverId, vote);
         }
     }
@@ -506,11 +506,13 @@ public final class ZabNode {
     }
 
     /**
-     * Returns the other voters that have not taken part in an election with this server since the given time. A server
-     * that is looking for a leader probes silent voters every second.
+     * Returns why this server does not serve, about once a second after an election has taken unusually long. Call after each
+     * batch of events.
+     *
+     * @param electionCause the argument of the last {@link ZabEffects#electionStarted}
      */
-    public SortedSet<Long> votersSilentSince(long millis) {
-        return election.votersSilentSince(millis);
+    public Optional<Wait> pollWait(String electionCause) {
+        return isRunning() ? diagnosis.poll(phase(), electionCause) : Optional.empty();
     }
 
     /** Returns the counts of the followers and observers that are connected to this server. */

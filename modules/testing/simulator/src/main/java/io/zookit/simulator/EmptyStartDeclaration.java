@@ -27,16 +27,6 @@ final class EmptyStartDeclaration implements MissingData {
     }
 
     @Override
-    public void abstains(long serverId) {
-        world.trace(server.id(), "abstains", serverId, 0);
-    }
-
-    @Override
-    public void awaitsRest() {
-        world.trace(server.id(), "awaits the rest", 0, 0);
-    }
-
-    @Override
     public void isElsewhere(String reason) {
         world.trace(server.id(), "keeps its history", 0, 0);
         world.checkers.dispatch(checker -> checker.keepsHistory(server, reason));

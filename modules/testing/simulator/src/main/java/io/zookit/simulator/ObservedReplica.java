@@ -277,6 +277,11 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public void waiting(String reason, String detail) {
+        shipped.waiting(reason, detail);
+    }
+
+    @Override
     public void dataIncomplete() {
         shipped.dataIncomplete();
     }

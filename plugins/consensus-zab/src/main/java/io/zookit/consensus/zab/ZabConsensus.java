@@ -65,7 +65,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
                 requests,
                 context.clock(),
                 context.random(),
-                settings.isShadow() ? new ShadowData(context.dataDirectory()) : new EmptyStart(context.dataDirectory()),
+                new EmptyStart(context.dataDirectory(), settings.isShadow()),
                 new MemberEvents());
     }
 

@@ -31,9 +31,7 @@ public final class ZabConsensusProvider implements ConsensusProvider {
 
     @Override
     public Consensus create(PluginContext context) {
-        ZabConsensus consensus = new ZabConsensus(
+        return new ZabConsensus(
                 context, EnsembleSettings.of(context), KeepAliveSockets.of(context.peerSockets(), context.settings()));
-        context.readinessCheck(consensus::electionObstacle);
-        return consensus;
     }
 }

@@ -240,6 +240,15 @@ public interface EnsembleReplica extends Replica {
     default void electionStarted(String reason) {}
 
     /**
+     * Reports why this server has had no role for an unusually long time. Call about once a second. The replica logs the reason
+     * with its remedy, and shows both in its status until the next role.
+     *
+     * @param reason a reason from "Why a member waits" in the runbook, such as {@code no_quorum}. Any other counts as {@code electing}
+     * @param detail the servers or values concerned, or an empty string. Unauthenticated clients can read it
+     */
+    default void waiting(String reason, String detail) {}
+
+    /**
      * Reports that a leader with a quorum has accepted this server as a learner. The synchronization ends with
      * {@link #roleChanged} or, if it fails, with {@link #electionStarted}. Until then, the replica stays out of read-only mode.
      */

@@ -2,8 +2,10 @@ package io.zookit.monitoring.words;
 
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
+import io.zookit.wire.Wait;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -22,6 +24,11 @@ public interface ServerFacts {
 
     /** Returns whether the server has no leader and is serving read-only clients. */
     boolean readsOnly();
+
+    /** Returns why a member of an ensemble does not serve, or empty if it does. */
+    default Optional<Wait> currentWait() {
+        return Optional.empty();
+    }
 
     /** Returns whether an operator has drained the server of clients. */
     boolean isDraining();

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -69,9 +68,6 @@ public final class Election {
 
     /** Voters that are currently acting as observers. */
     private final SortedSet<Long> observing = new TreeSet<>();
-
-    /** When each voter last sent a notification that was counted. */
-    private final Map<Long, Long> votedMillis = new TreeMap<>();
 
     /** The leader designated by a reconfiguration or a leader transfer. Cleared by the next vote. */
     private long designated = Membership.NO_SERVER;
@@ -180,20 +176,12 @@ public final class Election {
      */
     public void recordNotification(long serverId, ElectionNotification received) {
         linkMonitor.recordReceived(serverId, clock.nowMillis());
-        votedMillis.put(serverId, clock.nowMillis());
         boolean senderLooking = received.state() == PeerState.LOOKING;
         if (received.state() == PeerState.OBSERVING || (senderLooking && received.leader() == Membership.NO_SERVER)) {
             observes(serverId, true);
         } else if (received.leader() == serverId || !senderLooking) {
             observes(serverId, false);
         }
-    }
-
-    /** Returns the other voters from which no notification was counted since the given time. */
-    public SortedSet<Long> votersSilentSince(long millis) {
-        SortedSet<Long> silent = members.voters();
-        silent.removeIf(id -> id == members.self() || votedMillis.getOrDefault(id, Long.MIN_VALUE) >= millis);
-        return silent;
     }
 
     /** Records whether a server acts as an observer or as a follower. */

@@ -3,6 +3,8 @@ package io.zookit.zab.storage;
 import io.zookit.model.Zxid;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ensures that a server never discards a transaction that it knows to be committed. The <em>commit floor</em> is the
@@ -49,6 +51,8 @@ public final class CommitFloor {
     private long nextReportMillis = Long.MIN_VALUE;
     private long discardDueMillis = Long.MAX_VALUE;
     private int outranked;
+    private @Nullable String conflict;
+    private long conflictMillis;
 
     CommitFloor(
             NodeClock clock, ZabEffects effects, LocalLog log, ForkMark fork, StorageEffects disk, StoredState stored) {
@@ -189,6 +193,7 @@ public final class CommitFloor {
 
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */
     public void resetConflicts() {
+        conflict = null;
         outranked = 0;
         discardDueMillis = Long.MAX_VALUE;
         nextReportMillis = Long.MIN_VALUE;
@@ -208,7 +213,14 @@ public final class CommitFloor {
                         + " has data from another history of transactions, unrelated to this server's data");
     }
 
+    /** Returns the last conflict, unless it was detected before a time. */
+    public Optional<String> conflictSince(long millis) {
+        return conflictMillis >= millis ? Optional.ofNullable(conflict) : Optional.empty();
+    }
+
     private void reportConflict(long serverId, String reason) {
+        conflict = reason;
+        conflictMillis = clock.nowMillis();
         if (clock.nowMillis() >= nextReportMillis) {
             nextReportMillis = clock.nowMillis() + REPORT_INTERVAL_MILLIS;
             effects.keepsHistory(serverId, reason);

@@ -15,6 +15,8 @@ import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
+import io.zookit.wire.Wait;
+import io.zookit.wire.WaitReason;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -36,7 +38,10 @@ final class MembershipCheck {
             if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage, context)
                             .orElseGet(values::durableZxid))
                     && Files.notExists(config.dataDir().resolve("initialize"))) {
-                return Optional.of(Problem.warning(Fork.CONFLICT_ADVICE + "."));
+                return Optional.of(Problem.warning(WaitReason.CONFLICT_WITH_LEADER
+                                .with("this server's history has forked, so it does not vote")
+                                .text()
+                        + "."));
             }
             if (!config.reconfigEnabled()) {
                 return Optional.empty();
@@ -87,7 +92,8 @@ final class MembershipCheck {
                                     + "That membership is newer and applies, but Apache ZooKeeper would ignore it after a rollback. Update the lines from zkCli.sh config");
         }
         boolean needsFullRestart = source == MembershipRules.Source.PROVISIONAL_LINES && !differences.isEmpty();
-        return MembershipRules.missingQuorum(lines, known)
+        return MembershipRules.missingQuorum(lines.voters(), known)
+                .map(Wait::text)
                 .or(() -> needsFullRestart ? Optional.of(event + MembershipRules.EDIT_REMEDY) : Optional.empty());
     }
 }

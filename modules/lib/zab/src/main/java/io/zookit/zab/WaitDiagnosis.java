@@ -1,0 +1,165 @@
+package io.zookit.zab;
+
+import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.PeerState;
+import io.zookit.wire.Wait;
+import io.zookit.wire.WaitReason;
+import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.Phase;
+import io.zookit.zab.election.Election;
+import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.VotedMembership;
+import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.tracker.MembershipTracker;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Determines the {@link WaitReason} of a server that does not serve. It only observes, and has no influence on the protocol. */
+final class WaitDiagnosis {
+    /** An ordinary election takes less time, and a voter that can be reached responds to a probe within it. */
+    private static final long GRACE_MILLIS = 5_000;
+
+    private static final long INTERVAL_MILLIS = 500;
+
+    /** A conflict that persists is detected again with each attempt to follow. */
+    private static final long CONFLICT_AGE_MILLIS_MAX = 10_000;
+
+    private record LastVote(ElectionNotification vote, long electionMillis) {}
+
+    private final NodeClock clock;
+    private final LocalStorage storage;
+    private final MembershipTracker members;
+    private final Election election;
+    private final Map<Long, LastVote> lastVotes = new TreeMap<>();
+    private Phase phase = Phase.BROADCAST;
+    private long phaseStartMillis;
+    private long polledMillis;
+    private long dueMillis;
+
+    /** The total time in the election phase. Silence is measured with it, because no votes are sent in the other phases. */
+    private long electionMillis;
+
+    private boolean attemptFailed;
+
+    WaitDiagnosis(NodeClock clock, LocalStorage storage, MembershipTracker members, Election election) {
+        this.clock = clock;
+        this.storage = storage;
+        this.members = members;
+        this.election = election;
+    }
+
+    /** Records a vote, even one that is not counted. It shows that its sender is running. */
+    void voteReceived(long serverId, ElectionNotification vote) {
+        if (members.isVoter(serverId)) {
+            lastVotes.put(serverId, new LastVote(vote, electionMillis));
+        }
+    }
+
+    /** See {@link ZabNode#pollWait}. */
+    Optional<Wait> poll(Phase current, String electionCause) {
+        long now = clock.nowMillis();
+        if (phase == Phase.BROADCAST) {
+            dueMillis = now + GRACE_MILLIS;
+            attemptFailed = false;
+        } else if (phase == Phase.ELECTION) {
+            electionMillis += now - polledMillis;
+        } else if (current == Phase.ELECTION) {
+            attemptFailed = true;
+        }
+        if (current != phase) {
+            phase = current;
+            phaseStartMillis = now;
+        }
+        polledMillis = now;
+        if (now < dueMillis || phase == Phase.BROADCAST) {
+            return Optional.empty();
+        }
+        dueMillis = now + INTERVAL_MILLIS;
+        lastVotes.values().removeIf(last -> electionMillis - last.electionMillis() >= GRACE_MILLIS);
+        return Optional.of(diagnose(attemptFailed ? electionCause : ""));
+    }
+
+    /** The first reason that applies is the one whose remedy must come first. */
+    private Wait diagnose(String failure) {
+        boolean isLongPhase = clock.nowMillis() - phaseStartMillis >= GRACE_MILLIS;
+        if (storage.stalls().isStalled()) {
+            return WaitReason.STORAGE_STALLED.with("");
+        }
+        // An attempt that fails like the one before it ends quickly, or does not get beyond the discovery.
+        if (attemptFailed ? (phase == Phase.SYNCHRONIZATION && isLongPhase) : phase != Phase.ELECTION) {
+            return WaitReason.SYNCHRONIZING.with("");
+        }
+        Optional<String> conflict = storage.floor()
+                .conflictSince(
+                        storage.fork().isConflict() ? Long.MIN_VALUE : clock.nowMillis() - CONFLICT_AGE_MILLIS_MAX);
+        if (members.selfIsShadow()) {
+            return WaitReason.SHADOW_WITHOUT_LEADER.with(conflict.orElse(failure));
+        }
+        SortedSet<Long> settled = votersThat(vote -> vote.state() != PeerState.LOOKING);
+        if (conflict.isPresent()) {
+            return (isQuorumOfItsOwn(settled) ? WaitReason.CONFLICT_WITH_LEADER : WaitReason.CONFLICT_WITHOUT_LEADER)
+                    .with(conflict.get());
+        }
+        // A remedy for a lost quorum would start a second ensemble beside a leader that this server merely cannot
+        // reach.
+        return (settled.isEmpty() ? missingVotes() : Optional.<Wait>empty())
+                .orElse(WaitReason.CANNOT_JOIN.with(failure));
+    }
+
+    /** Uses the membership of those voters, which is smaller than this server's after {@code force-quorum}. */
+    private boolean isQuorumOfItsOwn(SortedSet<Long> voters) {
+        return voters.stream().anyMatch(id -> {
+            VotedMembership theirs = election.peers().membershipOf(id);
+            return (theirs == null ? members.active() : theirs.active())
+                    .quorum()
+                    .contains(voters);
+        });
+    }
+
+    private Optional<Wait> missingVotes() {
+        KnownMemberships previous = members.reconfigEnabled() ? members.known() : KnownMemberships.NONE;
+        SortedSet<Long> responding = votersThat(vote -> true);
+        responding.add(members.self());
+        return MembershipRules.missingQuorum(members.voters(), previous)
+                .or(() -> silence(responding))
+                .or(() -> MembershipRules.missingQuorum(responding, previous))
+                .or(this::abstention);
+    }
+
+    private Optional<Wait> silence(SortedSet<Long> responding) {
+        if (members.activeQuorum().contains(responding)
+                && members.newestQuorum().contains(responding)) {
+            return Optional.empty();
+        }
+        SortedSet<Long> silent = members.voters();
+        silent.removeAll(responding);
+        return Optional.of(
+                WaitReason.NO_QUORUM.with("no vote arrives from " + silent + " of the voters " + members.voters()));
+    }
+
+    private Optional<Wait> abstention() {
+        Predicate<ElectionNotification> abstains = vote -> vote.leader() == Membership.NO_SERVER;
+        // A damaged, stalled or conflicting voter may have the data that this server lacks.
+        SortedSet<Long> withData = votersThat(abstains.and(vote -> vote.zxid() != Long.MIN_VALUE));
+        if (withData.isEmpty() && election.eligibility().isIncomplete() && members.isVoter(members.self())) {
+            return Optional.of(WaitReason.MISSING_DATA.with(""));
+        }
+        return Optional.of(withData.isEmpty() ? votersThat(abstains) : withData)
+                .filter(ids -> !ids.isEmpty())
+                .map(ids -> WaitReason.VOTERS_ABSTAIN.with("the servers " + ids + " do not vote"));
+    }
+
+    private SortedSet<Long> votersThat(Predicate<ElectionNotification> condition) {
+        SortedSet<Long> voters = members.voters();
+        voters.removeIf(id -> {
+            LastVote last = lastVotes.get(id);
+            return last == null || !condition.test(last.vote());
+        });
+        return voters;
+    }
+}
