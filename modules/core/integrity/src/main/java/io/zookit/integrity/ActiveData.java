@@ -1,6 +1,7 @@
 package io.zookit.integrity;
 
 import io.zookit.spi.storage.Storage;
+import io.zookit.wire.StoredValue;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -10,7 +11,7 @@ record ActiveData(Storage storage, CachedValues values, PositionRecorder positio
     /** See {@link CachedValues} for the parameters. */
     static ActiveData of(Storage storage, Set<String> ignoredValues, LongConsumer onOrigin) {
         CachedValues values = new CachedValues(storage.values(), ignoredValues, onOrigin);
-        var unused = values.get(StoredValues.UNSYNCED);
+        var unused = values.get(StoredValue.UNSYNCED.key());
         return new ActiveData(storage, values, new PositionRecorder(values));
     }
 

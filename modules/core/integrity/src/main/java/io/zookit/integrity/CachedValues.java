@@ -3,6 +3,8 @@ package io.zookit.integrity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.CommitMark;
+import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +50,7 @@ final class CachedValues implements ValueStore {
 
     /** A copy of such a value would become outdated, and would then be written back as a repair. */
     private static boolean isWrittenByThePlugin(String name) {
-        return name.equals(StoredValues.SNAPSHOT_FORMAT);
+        return name.equals(StoredValue.SNAPSHOT_FORMAT_KEY);
     }
 
     String text(String name) {
@@ -63,7 +65,7 @@ final class CachedValues implements ValueStore {
 
     /** Returns whether the member has no sync mark. */
     boolean isSynced() {
-        String mark = cachedText(StoredValues.UNSYNCED);
+        String mark = cachedText(StoredValue.UNSYNCED.key());
         return mark.isEmpty() || mark.equals(StoredValues.SYNCED);
     }
 
@@ -81,15 +83,15 @@ final class CachedValues implements ValueStore {
     public void put(String name, byte[] value) {
         writing.lock();
         try {
-            if (name.equals(StoredValues.COMMITTED)) {
-                onOrigin.accept(StoredValues.origin(new String(value, UTF_8)));
+            if (name.equals(StoredValue.COMMITTED.key())) {
+                onOrigin.accept(CommitMark.parse(new String(value, UTF_8)).orElse(CommitMark.NONE).origin());
             }
             stored.put(name, value);
             if (!isWrittenByThePlugin(name)) {
                 cache.put(name, value.clone());
             }
-            if (name.equals(StoredValues.MEMBERSHIP)) {
-                put(StoredValues.MEMBERSHIP_COPY, value);
+            if (name.equals(StoredValue.MEMBERSHIP.key())) {
+                put(StoredValue.MEMBERSHIP_COPY.key(), value);
             }
         } finally {
             writing.unlock();

@@ -7,6 +7,8 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.CommitMark;
+import io.zookit.wire.StoredValue;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.nio.file.Path;
@@ -168,7 +170,7 @@ public final class DataRepair implements AutoCloseable {
                 values.isIncomplete() && files.snapshots().zxids().stream().anyMatch(zxid -> zxid != 0);
         if (options.isMember()) {
             site.recordOrigin(values.origin());
-            if (wasCopying || values.problems().containsKey(StoredValues.POSITION)) {
+            if (wasCopying || values.problems().containsKey(StoredValue.POSITION.key())) {
                 unconfirmed(true);
             }
         }
@@ -178,11 +180,11 @@ public final class DataRepair implements AutoCloseable {
     /** Rewrites the values that can be derived from others. A full disk must not keep the server from starting. */
     private void restoreRedundant(StoredValues values) {
         Map<String, String> restored = new TreeMap<>(
-                Map.of(StoredValues.POSITION, DurablePosition.UNKNOWN.text(), StoredValues.MEMBERSHIP_SETTLED, "0"));
+                Map.of(StoredValue.POSITION.key(), DurablePosition.UNKNOWN.text(), StoredValue.MEMBERSHIP_SETTLED.key(), "0"));
         restored.keySet().retainAll(values.problems().keySet());
         if (!values.membership().isEmpty()) {
-            restored.put(StoredValues.MEMBERSHIP, values.membership());
-            restored.put(StoredValues.MEMBERSHIP_COPY, values.membership());
+            restored.put(StoredValue.MEMBERSHIP.key(), values.membership());
+            restored.put(StoredValue.MEMBERSHIP_COPY.key(), values.membership());
         }
         restored.forEach(storage.values()::assume);
         try {
@@ -207,20 +209,20 @@ public final class DataRepair implements AutoCloseable {
         recheck = new DamageRecheck(values.durableZxid(), checkFindsDamage);
         // The leader must continue this history. Data without an intact record is assumed to have a committed
         // transaction.
-        boolean isRecorded = !values.text(StoredValues.COMMITTED).isEmpty();
+        boolean isRecorded = !values.text(StoredValue.COMMITTED).isEmpty();
         long committed = Math.max(isRecorded ? values.commitFloor() : 1, data.newestSnapshot());
         long origin = isRecorded ? values.origin() : site.recordedOrigin();
         Map<String, byte[]> kept = keptValues(values, data.snapshotFormat());
         kept.put(
-                StoredValues.COMMITTED,
-                StoredValues.committed(committed, origin).getBytes(UTF_8));
+                StoredValue.COMMITTED.key(),
+                new CommitMark(committed, origin).text().getBytes(UTF_8));
         await(kept);
     }
 
     /** Replaces the storage with an empty one that waits for its repair. */
     private void await(Map<String, byte[]> kept) {
         Map<String, byte[]> marked = new TreeMap<>(kept);
-        marked.put(StoredValues.UNSYNCED, StoredValues.DAMAGED.getBytes(UTF_8));
+        marked.put(StoredValue.UNSYNCED.key(), StoredValues.DAMAGED.getBytes(UTF_8));
         storage.replace(ActiveData.empty(files.location(), marked));
     }
 
@@ -234,16 +236,20 @@ public final class DataRepair implements AutoCloseable {
     /** Returns the values of a member that has no history, but keeps its membership and its promise to a leader. */
     private static Map<String, byte[]> keptValues(StoredValues values, byte[] snapshotFormat) {
         Map<String, byte[]> kept = new TreeMap<>();
-        kept.put(StoredValues.UNSYNCED, StoredValues.LOST.getBytes(UTF_8));
-        kept.put(
-                StoredValues.ACCEPTED_EPOCH,
-                Long.toString(values.highestEpoch()).getBytes(UTF_8));
-        kept.put(StoredValues.CURRENT_EPOCH, "0".getBytes(UTF_8));
-        kept.put(StoredValues.COMMITTED, "0 0".getBytes(UTF_8));
-        if (!values.membership().isEmpty()) {
-            kept.put(StoredValues.MEMBERSHIP, values.membership().getBytes(UTF_8));
+        for (StoredValue value : StoredValue.values()) {
+            String text = switch (value) {
+                case UNSYNCED -> StoredValues.LOST;
+                case ACCEPTED_EPOCH -> Long.toString(values.highestEpoch());
+                case CURRENT_EPOCH -> "0";
+                case COMMITTED -> CommitMark.NONE.text();
+                case MEMBERSHIP -> values.membership();
+                case FORKED, MEMBERSHIP_COPY, MEMBERSHIP_SETTLED, POSITION, SESSION_SECRET, VOTER_LIMITS, CLIENT_DEMAND -> "";
+            };
+            if (!text.isEmpty()) {
+                kept.put(value.key(), text.getBytes(UTF_8));
+            }
         }
-        kept.put(StoredValues.SNAPSHOT_FORMAT, snapshotFormat);
+        kept.put(StoredValue.SNAPSHOT_FORMAT_KEY, snapshotFormat);
         return kept;
     }
 
@@ -360,7 +366,7 @@ public final class DataRepair implements AutoCloseable {
         if (!options.isMember() || values.isSynced()) {
             return (atRisk || writesFindDamage || storage.purgesFindDamage()) ? DataState.AT_RISK : DataState.OK;
         }
-        if (!values.cachedText(StoredValues.UNSYNCED).equals(StoredValues.DAMAGED)) {
+        if (!values.cachedText(StoredValue.UNSYNCED.key()).equals(StoredValues.DAMAGED)) {
             return DataState.COPYING;
         }
         return filesDamaged ? DataState.DAMAGED : DataState.DIVERGED;

@@ -3,6 +3,7 @@ package io.zookit.integrity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +42,7 @@ record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, L
     }
 
     static DurablePosition read(ValueStore values) {
-        byte[] stored = StoredValues.ifIntact(values, StoredValues.POSITION);
+        byte[] stored = StoredValues.ifIntact(values, StoredValue.POSITION.key());
         return stored == null ? UNKNOWN : parse(new String(stored, UTF_8));
     }
 

@@ -6,6 +6,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,11 +47,16 @@ public final class IntegrityCheck {
     /** Like {@link #values()}. Beside a running server, read the values before opening the storage, because its log grows. */
     public List<Damage> values(StoredValues values) {
         List<Damage> found = new ArrayList<>();
-        values.problems().forEach((name, problem) -> found.add(new Damage(costOfValue(name, values), problem)));
-        long accepted = values.epoch(StoredValues.ACCEPTED_EPOCH);
+        for (StoredValue value : StoredValue.values()) {
+            String problem = values.problems().get(value.key());
+            if (problem != null) {
+                found.add(new Damage(costOf(value, values), problem));
+            }
+        }
+        long accepted = values.epoch(StoredValue.ACCEPTED_EPOCH);
         long required = Math.max(
-                values.epoch(StoredValues.CURRENT_EPOCH), values.position().acceptedEpoch());
-        if (options.isMember() && accepted < required && !values.problems().containsKey(StoredValues.ACCEPTED_EPOCH)) {
+                values.epoch(StoredValue.CURRENT_EPOCH), values.position().acceptedEpoch());
+        if (options.isMember() && accepted < required && !values.problems().containsKey(StoredValue.ACCEPTED_EPOCH.key())) {
             found.add(lostState(
                     "the value acceptedEpoch is missing or outdated: epoch " + required + " had been accepted"));
         }
@@ -66,18 +72,13 @@ public final class IntegrityCheck {
         return (options.forceSync() && storage.syncsLog()) ? endsBefore(values.durableZxid()) : Optional.empty();
     }
 
-    private Cost costOfValue(String name, StoredValues values) {
+    private Cost costOf(StoredValue value, StoredValues values) {
         boolean needed =
-                switch (name) {
-                    case StoredValues.ACCEPTED_EPOCH,
-                            StoredValues.CURRENT_EPOCH,
-                            StoredValues.COMMITTED,
-                            StoredValues.FORKED,
-                            StoredValues.UNSYNCED -> options.isMember();
-                    case StoredValues.MEMBERSHIP ->
-                        options.isMember() && values.membership().isEmpty();
-                    case StoredValues.SESSION_SECRET -> !options.isMember();
-                    default -> false;
+                switch (value.neededBy()) {
+                    case MEMBER -> options.isMember();
+                    case MEMBER_WITHOUT_COPY -> options.isMember() && values.membership().isEmpty();
+                    case STANDALONE -> !options.isMember();
+                    case NONE -> false;
                 };
         return needed ? Cost.STATE : Cost.NONE;
     }

@@ -2,6 +2,7 @@ package io.zookit.integrity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zookit.wire.StoredValue;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -45,7 +46,7 @@ final class PositionRecorder {
 
     /** Records the durable end of the history. No truncation may be in progress. */
     void reached(long zxid) {
-        String epoch = values.text(StoredValues.ACCEPTED_EPOCH);
+        String epoch = values.text(StoredValue.ACCEPTED_EPOCH.key());
         current.updateAndGet(position -> position.withEnd(zxid, epoch.isEmpty() ? 0 : Long.parseLong(epoch)));
     }
 
@@ -61,7 +62,7 @@ final class PositionRecorder {
     synchronized void save() {
         DurablePosition position = current();
         if (!closed && !position.equals(saved)) {
-            values.put(StoredValues.POSITION, position.text().getBytes(UTF_8));
+            values.put(StoredValue.POSITION.key(), position.text().getBytes(UTF_8));
             saved = position;
         }
     }

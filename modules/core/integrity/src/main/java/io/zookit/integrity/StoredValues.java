@@ -1,5 +1,13 @@
 package io.zookit.integrity;
 
+import static io.zookit.wire.StoredValue.ACCEPTED_EPOCH;
+import static io.zookit.wire.StoredValue.COMMITTED;
+import static io.zookit.wire.StoredValue.CURRENT_EPOCH;
+import static io.zookit.wire.StoredValue.FORKED;
+import static io.zookit.wire.StoredValue.MEMBERSHIP;
+import static io.zookit.wire.StoredValue.MEMBERSHIP_COPY;
+import static io.zookit.wire.StoredValue.POSITION;
+import static io.zookit.wire.StoredValue.UNSYNCED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zookit.model.Zxid;
@@ -7,63 +15,29 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
-import io.zookit.wire.Fork;
+import io.zookit.wire.CommitMark;
 import io.zookit.wire.KnownMemberships;
-import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;
 import io.zookit.wire.ServerLine;
+import io.zookit.wire.StoredValue;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The names of the small values that a server stores beside its log, and the formats of those that the checks read. */
+/** The content of each {@link StoredValue} in a storage, and what follows from it. */
 public final class StoredValues {
-    public static final String ACCEPTED_EPOCH = "acceptedEpoch";
-    public static final String CURRENT_EPOCH = "currentEpoch";
-    public static final String COMMITTED = "committed";
-    public static final String UNSYNCED = "unsynced";
-    public static final String FORKED = Fork.STORED_AS;
-    public static final String MEMBERSHIP = "membership";
-    public static final String SESSION_SECRET = "sessionSecret";
-    public static final String SNAPSHOT_FORMAT = "snapshotFormat";
-    public static final String POSITION = "durablePosition";
-    public static final String VOTER_LIMITS = "voterLimits";
-    public static final String CLIENT_DEMAND = "clientDemand";
-
-    /** A second copy of the membership. Without its membership, a member might not find the others, or might lead alone. */
-    public static final String MEMBERSHIP_COPY = "membershipCopy";
-
-    static final String MEMBERSHIP_SETTLED = "membershipSettled";
-
-    /** The value of {@link #UNSYNCED} on a member that cannot trust its data. */
+    /** The sync mark of a member that cannot trust its data. */
     static final String DAMAGED = "damaged";
 
-    /** The value of {@link #UNSYNCED} on a member that has lost its data, or has set it aside. */
+    /** The sync mark of a member that has lost its data, or has set it aside. */
     static final String LOST = "yes";
 
     static final String SYNCED = "no";
 
-    /** The accepted epoch is read last, so that it is never behind the other values of a running server. */
-    private static final List<String> NAMES = List.of(
-            CURRENT_EPOCH,
-            COMMITTED,
-            UNSYNCED,
-            FORKED,
-            MEMBERSHIP,
-            MEMBERSHIP_COPY,
-            MEMBERSHIP_SETTLED,
-            POSITION,
-            SESSION_SECRET,
-            VOTER_LIMITS,
-            CLIENT_DEMAND,
-            ACCEPTED_EPOCH);
-
-    private static final int HEX = 16;
-
-    private final Map<String, String> texts = new TreeMap<>();
+    private final Map<StoredValue, String> texts = new EnumMap<>(StoredValue.class);
     private final Map<String, String> problems = new TreeMap<>();
 
     /**
@@ -72,12 +46,13 @@ public final class StoredValues {
      * @throws StorageException if a value cannot be read for a reason other than damage
      */
     public StoredValues(ValueStore store, String location) {
-        for (String name : NAMES) {
+        for (StoredValue stored : StoredValue.values()) {
+            String name = stored.key();
             try {
                 byte[] value = store.get(name);
                 String text = value == null ? null : new String(value, UTF_8).strip();
-                if (text != null && isWellFormed(name, text)) {
-                    texts.put(name, text);
+                if (text != null && stored.isWellFormed(text)) {
+                    texts.put(stored, text);
                 } else if (text != null) {
                     problems.put(name, location + ": the value " + name + " is malformed");
                 }
@@ -98,7 +73,7 @@ public final class StoredValues {
      * a format that earlier builds cannot read.
      */
     public static byte[] snapshotFormat(ValueStore store) {
-        return Objects.requireNonNullElse(ifIntact(store, SNAPSHOT_FORMAT), "records".getBytes(UTF_8));
+        return Objects.requireNonNullElse(ifIntact(store, StoredValue.SNAPSHOT_FORMAT_KEY), "records".getBytes(UTF_8));
     }
 
     /** Returns a value, or {@code null} if it is absent or corrupt. */
@@ -110,24 +85,6 @@ public final class StoredValues {
                 throw failure;
             }
             return null;
-        }
-    }
-
-    private static boolean isWellFormed(String name, String text) {
-        return switch (name) {
-            case ACCEPTED_EPOCH, CURRENT_EPOCH -> text.matches("[0-9]{1,10}");
-            case COMMITTED -> text.matches("[0-9a-f]{1,16} [0-9a-f]{1,16}");
-            case MEMBERSHIP, MEMBERSHIP_COPY -> parseMembership(text).isPresent();
-            default -> true;
-        };
-    }
-
-    private static Optional<MembershipText> parseMembership(String text) {
-        try {
-            var unused = KnownMemberships.parseStored(text);
-            return Optional.of(MembershipText.parse(text));
-        } catch (MembershipFormatException malformed) {
-            return Optional.empty();
         }
     }
 
@@ -143,28 +100,28 @@ public final class StoredValues {
 
     /** Returns the values with which a server uses a consistent history as it is, although more was once durable. */
     public Map<String, String> accepting(long lastZxid, IntegrityOptions options) {
-        Map<String, String> accepted = new TreeMap<>(Map.of(POSITION, DurablePosition.UNKNOWN.text()));
+        Map<String, String> accepted = new TreeMap<>(Map.of(POSITION.key(), DurablePosition.UNKNOWN.text()));
         if (!text(COMMITTED).isEmpty()) {
-            accepted.put(COMMITTED, committed(Math.min(commitFloor(), lastZxid), origin()));
+            accepted.put(COMMITTED.key(), new CommitMark(Math.min(commitFloor(), lastZxid), origin()).text());
         }
         if (options.isMember()) {
-            accepted.put(ACCEPTED_EPOCH, Long.toString(Math.max(highestEpoch(), Zxid.epoch(lastZxid))));
+            accepted.put(ACCEPTED_EPOCH.key(), Long.toString(Math.max(highestEpoch(), Zxid.epoch(lastZxid))));
             // A later epoch would win the election against a member that has more of this history.
-            accepted.put(CURRENT_EPOCH, Long.toString(Zxid.epoch(lastZxid)));
+            accepted.put(CURRENT_EPOCH.key(), Long.toString(Zxid.epoch(lastZxid)));
         }
         if (!membership().isEmpty()) {
-            accepted.put(MEMBERSHIP, membership());
+            accepted.put(MEMBERSHIP.key(), membership());
         }
         return accepted;
     }
 
     /** Returns a value, or an empty string. */
-    String text(String name) {
-        return texts.getOrDefault(name, "");
+    String text(StoredValue value) {
+        return texts.getOrDefault(value, "");
     }
 
-    long epoch(String name) {
-        return Long.parseLong(texts.getOrDefault(name, "0"));
+    long epoch(StoredValue value) {
+        return Long.parseLong(texts.getOrDefault(value, "0"));
     }
 
     /** Returns the highest epoch that any intact value shows to have been accepted. */
@@ -176,27 +133,16 @@ public final class StoredValues {
 
     /** Returns the saved commit floor, which never exceeds what was durable on this member. */
     public long commitFloor() {
-        return commitFloor(text(COMMITTED));
-    }
-
-    /** Returns the commit floor in a {@link #COMMITTED} value. */
-    static long commitFloor(String committed) {
-        return committed.isEmpty() ? 0 : Long.parseUnsignedLong(committed.substring(0, committed.indexOf(' ')), HEX);
-    }
-
-    /** Returns the origin in a {@link #COMMITTED} value, or 0 if it is unknown. */
-    static long origin(String committed) {
-        return committed.isEmpty() ? 0 : Long.parseUnsignedLong(committed.substring(committed.indexOf(' ') + 1), HEX);
+        return commitMark().floor();
     }
 
     /** Returns the origin of the history, or 0 if it is unknown. */
     long origin() {
-        return origin(text(COMMITTED));
+        return commitMark().origin();
     }
 
-    /** Returns the {@link #COMMITTED} value for a commit floor and an origin. */
-    public static String committed(long zxid, long origin) {
-        return Long.toHexString(zxid) + " " + Long.toHexString(origin);
+    private CommitMark commitMark() {
+        return CommitMark.parse(text(COMMITTED)).orElse(CommitMark.NONE);
     }
 
     DurablePosition position() {
@@ -233,15 +179,15 @@ public final class StoredValues {
         return text(copyIsNewer ? MEMBERSHIP_COPY : MEMBERSHIP);
     }
 
-    private long undecidedVersion(String name) {
-        return KnownMemberships.parseStored(text(name)).undecided().stream()
+    private long undecidedVersion(StoredValue value) {
+        return KnownMemberships.parseStored(text(value)).undecided().stream()
                 .mapToLong(MembershipText::version)
                 .max()
                 .orElse(0);
     }
 
-    private long version(String name) {
-        return text(name).isEmpty() ? -1 : MembershipText.parse(text(name)).version();
+    private long version(StoredValue value) {
+        return text(value).isEmpty() ? -1 : MembershipText.parse(text(value)).version();
     }
 
     /** Returns whether another voter exists from which this one could copy the data. */

@@ -5,6 +5,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.wire.ClientWrites;
 import io.zookit.wire.Fork;
+import io.zookit.wire.StoredValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
@@ -68,10 +69,10 @@ final class TrackedLog implements TransactionLog {
 
     private void markFork(long zxid) {
         CachedValues values = data.get().values();
-        boolean wasMember = !values.text(StoredValues.CURRENT_EPOCH).isEmpty()
-                || !values.text(StoredValues.COMMITTED).isEmpty();
-        if (wasMember && Fork.parse(values.text(StoredValues.FORKED), zxid) == Fork.NONE) {
-            values.put(StoredValues.FORKED, Fork.STANDALONE.text(zxid).getBytes(StandardCharsets.US_ASCII));
+        boolean wasMember = !values.text(StoredValue.CURRENT_EPOCH.key()).isEmpty()
+                || !values.text(StoredValue.COMMITTED.key()).isEmpty();
+        if (wasMember && Fork.parse(values.text(StoredValue.FORKED.key()), zxid) == Fork.NONE) {
+            values.put(StoredValue.FORKED.key(), Fork.STANDALONE.text(zxid).getBytes(StandardCharsets.US_ASCII));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -48,15 +49,15 @@ class CachedValuesTest {
 
     @Test
     void theMembershipIsWrittenTwice() {
-        values.put(StoredValues.MEMBERSHIP, "members".getBytes(UTF_8));
-        assertEquals("members", stored.text(StoredValues.MEMBERSHIP_COPY));
+        values.put(StoredValue.MEMBERSHIP.key(), "members".getBytes(UTF_8));
+        assertEquals("members", stored.text(StoredValue.MEMBERSHIP_COPY.key()));
     }
 
     @Test
     void aSnapshotFormatThatThePluginChangesIsNotReverted() {
-        values.put(StoredValues.SNAPSHOT_FORMAT, "records".getBytes(UTF_8));
-        stored.putText(StoredValues.SNAPSHOT_FORMAT, "blocks");
+        values.put(StoredValue.SNAPSHOT_FORMAT_KEY, "records".getBytes(UTF_8));
+        stored.putText(StoredValue.SNAPSHOT_FORMAT_KEY, "blocks");
         assertEquals(List.of(), values.rewriteDamaged());
-        assertEquals("blocks", values.text(StoredValues.SNAPSHOT_FORMAT));
+        assertEquals("blocks", values.text(StoredValue.SNAPSHOT_FORMAT_KEY));
     }
 }

@@ -14,6 +14,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.StoredValue;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ class DataRepairTest {
     @BeforeEach
     void fill() {
         files.addRecords(1, 5);
-        files.putText(StoredValues.ACCEPTED_EPOCH, "7");
+        files.putText(StoredValue.ACCEPTED_EPOCH.key(), "7");
     }
 
     @Test
@@ -48,18 +49,18 @@ class DataRepairTest {
     void aStandaloneServerMarksOnlyTheDataOfAMemberAndOnlyAtAWrite() {
         try (DataRepair repair = site.open(STANDALONE)) {
             commit(repair, new Txn.Delete(OpCode.DELETE, "/a"));
-            assertNull(repair.storage().values().get(StoredValues.FORKED));
+            assertNull(repair.storage().values().get(StoredValue.FORKED.key()));
         }
         // The only sign of an ensemble in the data of Apache ZooKeeper.
-        files.putText(StoredValues.CURRENT_EPOCH, "1");
+        files.putText(StoredValue.CURRENT_EPOCH.key(), "1");
         try (DataRepair repair = site.open(STANDALONE)) {
             commit(repair, new Txn.CreateSession(4_000));
             commit(repair, new Txn.CloseSession(List.of("/locks/a")));
             commit(repair, new Txn.Delete(OpCode.DELETE_CONTAINER, "/locks"));
             commit(repair, new Txn.Multi(List.of(new Txn.Check("/zookeeper", 1))));
-            assertNull(repair.storage().values().get(StoredValues.FORKED));
+            assertNull(repair.storage().values().get(StoredValue.FORKED.key()));
             commit(repair, new Txn.Delete(OpCode.DELETE, "/b"));
-            assertEquals("standalone 0", files.text(StoredValues.FORKED));
+            assertEquals("standalone 0", files.text(StoredValue.FORKED.key()));
         }
     }
 
@@ -73,7 +74,7 @@ class DataRepairTest {
 
     @Test
     void aMemberHidesDamagedDataAndKeepsItsEpochWhenItSetsItAside() {
-        files.corrupt(StoredValues.COMMITTED);
+        files.corrupt(StoredValue.COMMITTED.key());
         DataRepair repair = site.open(MEMBER);
         assertEquals(DataState.DAMAGED, repair.state());
         assertEquals(0, repair.storage().log().lastZxid());
@@ -83,7 +84,7 @@ class DataRepairTest {
         repair.storage().log().append(1, new byte[0]);
 
         assertEquals(DataState.COPYING, repair.state());
-        assertEquals("7", site.current.text(StoredValues.ACCEPTED_EPOCH));
+        assertEquals("7", site.current.text(StoredValue.ACCEPTED_EPOCH.key()));
         assertEquals(List.of(5L, 1L), List.of(files.lastZxid(), site.current.lastZxid()));
         assertNull(site.unfinished);
     }
@@ -120,7 +121,7 @@ class DataRepairTest {
 
     @Test
     void deletingTheFilesDoesNotEndTheWait() {
-        files.putText(StoredValues.COMMITTED, "9 a");
+        files.putText(StoredValue.COMMITTED.key(), "9 a");
         DataRepair repair = site.open(MEMBER);
         files.values.clear();
         assertFalse(repair.recheck(() -> {}));
@@ -130,36 +131,36 @@ class DataRepairTest {
 
     @Test
     void aWaitingMemberKeepsItsOriginAndCommitFloorFromEitherRecord() {
-        files.putText(StoredValues.COMMITTED, "4 a");
+        files.putText(StoredValue.COMMITTED.key(), "4 a");
         files.snapshots.add(3L);
         site.open(MEMBER).close();
-        files.putText(StoredValues.COMMITTED, "9 a");
+        files.putText(StoredValue.COMMITTED.key(), "9 a");
         assertEquals("9 a", committedOf(site.open(MEMBER)));
-        files.corrupt(StoredValues.COMMITTED);
+        files.corrupt(StoredValue.COMMITTED.key());
         assertEquals("3 a", committedOf(site.open(MEMBER)));
     }
 
     private static String committedOf(DataRepair repair) {
-        return new String(repair.storage().values().get(StoredValues.COMMITTED), UTF_8);
+        return new String(repair.storage().values().get(StoredValue.COMMITTED.key()), UTF_8);
     }
 
     @Test
     void aMemberWhoseFilesCannotBeMovedWaitsForAnotherAttempt() {
-        files.corrupt(StoredValues.COMMITTED);
+        files.corrupt(StoredValue.COMMITTED.key());
         site.movesFail = true;
         DataRepair repair = site.open(MEMBER);
         assertThrows(StorageException.class, repair::setAside);
         assertEquals(DataState.DAMAGED, repair.state());
 
         // The same holds for a restart after some of the files have been moved.
-        site.unfinished = Map.of(StoredValues.ACCEPTED_EPOCH, "7".getBytes(UTF_8));
+        site.unfinished = Map.of(StoredValue.ACCEPTED_EPOCH.key(), "7".getBytes(UTF_8));
         repair = site.open(MEMBER);
         assertEquals(DataState.DAMAGED, repair.state());
 
         site.movesFail = false;
         assertEquals(MemorySite.OLD_FILES, repair.setAside());
         assertEquals(DataState.COPYING, repair.state());
-        assertEquals("7", site.current.text(StoredValues.ACCEPTED_EPOCH));
+        assertEquals("7", site.current.text(StoredValue.ACCEPTED_EPOCH.key()));
     }
 
     @Test
@@ -173,7 +174,7 @@ class DataRepairTest {
     @Test
     void aLogThatThePluginDoesNotSyncMayLoseItsEnd() {
         files.syncsLog = false;
-        files.putText(StoredValues.COMMITTED, "5 0");
+        files.putText(StoredValue.COMMITTED.key(), "5 0");
         files.truncateAfter(4);
         try (DataRepair repair = site.open(MEMBER)) {
             assertEquals(DataState.OK, repair.state());

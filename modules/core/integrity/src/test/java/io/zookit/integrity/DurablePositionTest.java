@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,12 +67,12 @@ class DurablePositionTest {
 
     @Test
     void onlyTheCommitFloorAppliesAfterAnEarlierBuildHasAcceptedAnEpoch() {
-        put(StoredValues.POSITION, "1 100000009 1 0");
-        put(StoredValues.COMMITTED, "100000005 0");
-        put(StoredValues.ACCEPTED_EPOCH, "1");
+        put(StoredValue.POSITION.key(), "1 100000009 1 0");
+        put(StoredValue.COMMITTED.key(), "100000005 0");
+        put(StoredValue.ACCEPTED_EPOCH.key(), "1");
         assertEquals(Zxid.of(1, 9), durableZxid());
 
-        put(StoredValues.ACCEPTED_EPOCH, "2");
+        put(StoredValue.ACCEPTED_EPOCH.key(), "2");
         assertEquals(Zxid.of(1, 5), durableZxid());
     }
 }

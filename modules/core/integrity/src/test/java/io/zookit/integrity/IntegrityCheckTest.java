@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.StoredValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +40,11 @@ class IntegrityCheckTest {
 
     @Test
     void anAcceptedEpochBehindTheOtherValuesIsLostState() {
-        storage.putText(StoredValues.ACCEPTED_EPOCH, "2");
-        storage.putText(StoredValues.CURRENT_EPOCH, "2");
+        storage.putText(StoredValue.ACCEPTED_EPOCH.key(), "2");
+        storage.putText(StoredValue.CURRENT_EPOCH.key(), "2");
         assertEquals(List.of(), member.values());
         storage.putText(
-                StoredValues.POSITION, DurablePosition.UNKNOWN.withEnd(0, 3).text());
+                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.withEnd(0, 3).text());
         assertCost(Damage.Cost.STATE, "epoch 3 had been accepted", member.values());
         assertEquals(List.of(), standalone.values());
     }
@@ -51,7 +52,7 @@ class IntegrityCheckTest {
     @Test
     void aLogThatEndsBeforeTheCommitFloorIsDamagedOnlyIfItWasSynced() {
         storage.addRecords(1, 4);
-        storage.putText(StoredValues.COMMITTED, "5 0");
+        storage.putText(StoredValue.COMMITTED.key(), "5 0");
         assertCost(Damage.Cost.STATE, "the data ends with 0x4, but 0x5 was durable", member.values());
         assertEquals(List.of(), new IntegrityCheck(storage, new IntegrityOptions(3, false, true)).values());
         storage.snapshots.add(5L);
@@ -73,7 +74,7 @@ class IntegrityCheckTest {
     @Test
     void aFailureThatIsNoDamageIsThrown() {
         storage.addRecords(1, 1);
-        for (String part : List.of("open", "record 1", StoredValues.COMMITTED)) {
+        for (String part : List.of("open", "record 1", StoredValue.COMMITTED.key())) {
             storage.failures.put(part, new StorageException("wrong key", null));
         }
         assertThrowsExactly(StorageException.class, member::open);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.metrics.ServerBusyException;
+import io.zookit.wire.StoredValue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,11 +55,11 @@ class ScrubberTest {
 
     @Test
     void aDamagedValueIsRewrittenWithoutASnapshot() {
-        repair.storage().values().put(StoredValues.SESSION_SECRET, "secret".getBytes(UTF_8));
-        storage.corrupt(StoredValues.SESSION_SECRET);
+        repair.storage().values().put(StoredValue.SESSION_SECRET.key(), "secret".getBytes(UTF_8));
+        storage.corrupt(StoredValue.SESSION_SECRET.key());
         assertTrue(scrub());
         assertOutcome(DataState.OK, 1, 0);
-        assertEquals("secret", storage.text(StoredValues.SESSION_SECRET));
+        assertEquals("secret", storage.text(StoredValue.SESSION_SECRET.key()));
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,10 +82,10 @@ class StateReaderTest {
     void thePositionShowsThatAnEpochLacksItsEnd() {
         storage.records.addAll(List.of(1L, 2L, Zxid.of(1, 1)));
         storage.putText(
-                StoredValues.POSITION, DurablePosition.UNKNOWN.withEpochEnd(2).text());
+                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.withEpochEnd(2).text());
         assertEquals(Zxid.of(1, 1), recover());
         storage.putText(
-                StoredValues.POSITION, DurablePosition.UNKNOWN.withEpochEnd(3).text());
+                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.withEpochEnd(3).text());
         assertMissing("the log goes from 0x2 to 0x100000001");
     }
 

@@ -3,6 +3,8 @@ package io.zookit.integrity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.StoredValue;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +27,13 @@ class StoredValuesTest {
     void aMalformedValueCountsAsAbsent(String name, String text) {
         storage.putText(name, text);
         assertEquals(Map.of(name, "memory: the value " + name + " is malformed"), read().problems());
-        assertEquals("", read().text(name));
+        List.of(StoredValue.values()).forEach(value -> assertEquals("", read().text(value)));
     }
 
     @ParameterizedTest
     @CsvSource({"currentEpoch, 7", "committed, 700000001 0", "durablePosition, 1 0 7 0"})
     void anyIntactValueCanShowTheHighestEpoch(String name, String text) {
-        storage.putText(StoredValues.ACCEPTED_EPOCH, "3\n");
+        storage.putText(StoredValue.ACCEPTED_EPOCH.key(), "3\n");
         assertEquals(3, read().highestEpoch());
         storage.putText(name, text);
         assertEquals(7, read().highestEpoch());
@@ -39,18 +41,18 @@ class StoredValuesTest {
 
     @Test
     void theNewerIntactCopyOfTheMembershipApplies() {
-        storage.putText(StoredValues.MEMBERSHIP, ONE_VOTER);
-        storage.putText(StoredValues.MEMBERSHIP_COPY, TWO_VOTERS);
+        storage.putText(StoredValue.MEMBERSHIP.key(), ONE_VOTER);
+        storage.putText(StoredValue.MEMBERSHIP_COPY.key(), TWO_VOTERS);
         assertEquals(TWO_VOTERS, read().membership());
-        storage.corrupt(StoredValues.MEMBERSHIP_COPY);
+        storage.corrupt(StoredValue.MEMBERSHIP_COPY.key());
         assertEquals(ONE_VOTER, read().membership());
     }
 
     @Test
     void theRemedyDependsOnWhetherAnotherVoterHasTheData() {
-        storage.putText(StoredValues.MEMBERSHIP, ONE_VOTER);
+        storage.putText(StoredValue.MEMBERSHIP.key(), ONE_VOTER);
         assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("zkTool.sh force-quorum"));
-        storage.putText(StoredValues.MEMBERSHIP, TWO_VOTERS);
+        storage.putText(StoredValue.MEMBERSHIP.key(), TWO_VOTERS);
         assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("copies theirs"));
         assertTrue(read().remedy(new IntegrityOptions(1, true, false)).contains("zkTool.sh resync"));
         assertTrue(read().remedy(new IntegrityOptions(0, true, true)).contains("zkTool.sh salvage"));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -60,7 +61,7 @@ class TrackedLogTest {
     @ParameterizedTest
     @CsvSource({"no, false", "yes, true"})
     void aWholeLogIsUnconfirmedOnlyOnAMemberThatHasLostItsData(String syncMark, boolean unconfirmed) {
-        data.values().put(StoredValues.UNSYNCED, syncMark.getBytes(UTF_8));
+        data.values().put(StoredValue.UNSYNCED.key(), syncMark.getBytes(UTF_8));
         append(Zxid.of(1, 1));
         assertEquals(unconfirmed, stored().unconfirmed());
     }

@@ -5,6 +5,7 @@ import io.zookit.config.Mode;
 import io.zookit.kernel.StartException;
 import io.zookit.session.SessionPasswords;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class SessionSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SessionSecret.class);
     private static final String KEY = "session.secretFile";
     private static final String USE_KEY = "session.secretUse";
-    private static final String NAME = "sessionSecret";
+    private static final String NAME = StoredValue.SESSION_SECRET.key();
     private static final int BYTES = 32;
 
     private final SessionPasswords passwords;

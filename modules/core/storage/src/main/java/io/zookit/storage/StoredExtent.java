@@ -3,6 +3,7 @@ package io.zookit.storage;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.wire.StoredValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -20,7 +21,6 @@ public record StoredExtent(long zxid, long epoch, long timeMillis, boolean given
     /** The name of the stored value with which a conversion records that another storage now has the data. */
     public static final String GIVEN_TO = "givenTo";
 
-    private static final String ACCEPTED_EPOCH = "acceptedEpoch";
     /** The offset of the timestamp in a transaction header, after the session id, cxid and zxid. */
     private static final int TIME_AT = 20;
     /** The tolerated clock skew between machines. */
@@ -31,9 +31,9 @@ public record StoredExtent(long zxid, long epoch, long timeMillis, boolean given
         long logged = storage.log().lastZxid();
         long zxid =
                 storage.snapshots().zxids().stream().mapToLong(Long::longValue).reduce(logged, Math::max);
-        byte[] accepted = storage.values().get(ACCEPTED_EPOCH);
+        byte[] accepted = storage.values().get(StoredValue.ACCEPTED_EPOCH.key());
         String text = accepted == null ? "" : new String(accepted, StandardCharsets.US_ASCII).strip();
-        long epoch = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
+        long epoch = StoredValue.ACCEPTED_EPOCH.isWellFormed(text) ? Long.parseLong(text) : 0;
         return new StoredExtent(
                 zxid,
                 Math.max(epoch, Zxid.epoch(zxid)),

@@ -1,5 +1,11 @@
 package io.zookit.ensemble;
 
+import static io.zookit.wire.StoredValue.ACCEPTED_EPOCH;
+import static io.zookit.wire.StoredValue.COMMITTED;
+import static io.zookit.wire.StoredValue.CURRENT_EPOCH;
+import static io.zookit.wire.StoredValue.FORKED;
+import static io.zookit.wire.StoredValue.UNSYNCED;
+
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -7,8 +13,10 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.wire.CommitMark;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.Fork;
+import io.zookit.wire.StoredValue;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
@@ -31,26 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoredHistory {
     private static final Logger LOG = LoggerFactory.getLogger(StoredHistory.class);
-
-    /** The epoch keys match Apache ZooKeeper's file names, so that a server can switch between implementations. */
-    private static final String ACCEPTED_EPOCH = "acceptedEpoch";
-
-    private static final String CURRENT_EPOCH = "currentEpoch";
-
-    /**
-     * The key of the sync mark, whose value is the name of an {@link Unsynced} constant. The mark is set from the first
-     * synchronization of an empty server until a synchronization completes.
-     */
-    private static final String UNSYNCED = "unsynced";
-
-    /**
-     * The key of the commit floor and the {@link HistoryOrigin}, stored as two hexadecimal numbers. The value is
-     * present from the first epoch that a server takes part in. Data without the value was written by a server that
-     * does not record commits.
-     */
-    private static final String COMMITTED = "committed";
-
-    private static final int HEX = 16;
 
     private final Storage storage;
 
@@ -97,17 +85,17 @@ public final class StoredHistory {
      * Returns the saved commit floor, or the newest snapshot's zxid if higher: snapshots contain only committed data.
      */
     private long committedZxid() {
-        byte[] value = storage.values().get(COMMITTED);
+        byte[] value = storage.values().get(COMMITTED.key());
         long snapshot = newestSnapshot();
         if (value == null) {
             return snapshot != 0 || storage.log().lastZxid() == 0 ? snapshot : StoredState.UNMARKED;
         }
-        return Math.max(snapshot, committed(value)[0]);
+        return Math.max(snapshot, committed(value).floor());
     }
 
     private long origin() {
-        byte[] value = storage.values().get(COMMITTED);
-        long noted = value == null ? HistoryOrigin.UNKNOWN : committed(value)[1];
+        byte[] value = storage.values().get(COMMITTED.key());
+        long noted = value == null ? HistoryOrigin.UNKNOWN : committed(value).origin();
         // Without a snapshot the log cannot have been purged, so it starts with the very first transaction.
         return noted == HistoryOrigin.UNKNOWN && storage.snapshots().zxids().isEmpty() ? originOfLog() : noted;
     }
@@ -123,14 +111,10 @@ public final class StoredHistory {
         }
     }
 
-    private long[] committed(byte[] value) {
-        String[] words = new String(value, StandardCharsets.US_ASCII).strip().split(" ", -1);
-        try {
-            return new long[] {Long.parseUnsignedLong(words[0], HEX), Long.parseUnsignedLong(words[1], HEX)};
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw new CorruptStorageException(
-                    storage.location() + ": the value " + COMMITTED + " does not contain two hexadecimal numbers");
-        }
+    private CommitMark committed(byte[] value) {
+        return CommitMark.parse(new String(value, StandardCharsets.US_ASCII).strip())
+                .orElseThrow(() -> new CorruptStorageException(
+                    storage.location() + ": the value " + COMMITTED.key() + " does not contain two hexadecimal numbers"));
     }
 
     /**
@@ -145,17 +129,17 @@ public final class StoredHistory {
 
     /** Durably saves the commit floor and the origin of the history. */
     void saveCommitted(long zxid, long origin) {
-        save(COMMITTED, Long.toHexString(zxid) + " " + Long.toHexString(origin));
+        save(COMMITTED, new CommitMark(zxid, origin).text());
     }
 
-    private long epoch(String name) {
-        byte[] value = storage.values().get(name);
+    private long epoch(StoredValue stored) {
+        byte[] value = storage.values().get(stored.key());
         if (value == null) {
             return 0;
         }
         String text = new String(value, StandardCharsets.US_ASCII).strip();
-        if (!text.matches("[0-9]{1,10}")) {
-            throw new CorruptStorageException(storage.location() + ": the value " + name + " is not a number");
+        if (!stored.isWellFormed(text)) {
+            throw new CorruptStorageException(storage.location() + ": the value " + stored.key() + " is not a number");
         }
         return Long.parseLong(text);
     }
@@ -165,7 +149,7 @@ public final class StoredHistory {
      * an epoch but has not taken part in it yet.
      */
     void saveEpochs(long acceptedEpoch, long currentEpoch) {
-        if (storage.values().get(COMMITTED) == null && storage.log().lastZxid() == 0 && newestSnapshot() == 0) {
+        if (storage.values().get(COMMITTED.key()) == null && storage.log().lastZxid() == 0 && newestSnapshot() == 0) {
             // A new server saves an epoch before it logs any transaction. Saving an initial commit floor now ensures
             // that a missing floor always means that the data was written by a server that does not record commits.
             saveCommitted(0, HistoryOrigin.UNKNOWN);
@@ -174,31 +158,31 @@ public final class StoredHistory {
         save(CURRENT_EPOCH, currentEpoch);
     }
 
-    private void save(String name, long epoch) {
-        save(name, Long.toString(epoch));
+    private void save(StoredValue stored, long epoch) {
+        save(stored, Long.toString(epoch));
     }
 
-    private void save(String name, String text) {
+    private void save(StoredValue stored, String text) {
         byte[] value = text.getBytes(StandardCharsets.US_ASCII);
-        if (!Arrays.equals(value, storage.values().get(name))) {
-            storage.values().put(name, value);
+        if (!Arrays.equals(value, storage.values().get(stored.key()))) {
+            storage.values().put(stored.key(), value);
         }
     }
 
     /** Returns the fork marker of the history that ends with a zxid. */
     Fork fork(long lastZxid) {
-        byte[] value = storage.values().get(Fork.STORED_AS);
+        byte[] value = storage.values().get(FORKED.key());
         return value == null ? Fork.NONE : Fork.parse(new String(value, StandardCharsets.US_ASCII), lastZxid);
     }
 
     void saveFork(Fork fork, long lastZxid) {
-        save(Fork.STORED_AS, fork.text(lastZxid));
+        save(FORKED, fork.text(lastZxid));
     }
 
     /** Returns whether {@code force-quorum} has started this history in an epoch. */
     boolean isForcedIn(long epoch) {
-        byte[] value = storage.values().get(COMMITTED);
-        return value != null && epoch != 0 && ForcedOrigin.firstEpoch(committed(value)[1], epoch) == epoch;
+        byte[] value = storage.values().get(COMMITTED.key());
+        return value != null && epoch != 0 && ForcedOrigin.firstEpoch(committed(value).origin(), epoch) == epoch;
     }
 
     /** Returns whether there are transactions, and only a standalone server has used them. */
@@ -209,7 +193,7 @@ public final class StoredHistory {
 
     /** Returns the last saved sync mark. */
     public Unsynced unsynced() {
-        byte[] value = storage.values().get(UNSYNCED);
+        byte[] value = storage.values().get(UNSYNCED.key());
         for (Unsynced unsynced : Unsynced.values()) {
             if (Arrays.equals(value, text(unsynced).getBytes(StandardCharsets.US_ASCII))) {
                 return unsynced;
@@ -289,9 +273,9 @@ public final class StoredHistory {
         long epoch = Zxid.epoch(storage.log().lastZxid());
         // A leader proposes transactions only after the history that it inherited is committed.
         long committed = Zxid.of(epoch, 0);
-        byte[] floor = storage.values().get(COMMITTED);
+        byte[] floor = storage.values().get(COMMITTED.key());
         if (floor != null) {
-            committed = Math.max(committed, committed(floor)[0]);
+            committed = Math.max(committed, committed(floor).floor());
         }
         for (long snapshot : storage.snapshots().zxids()) {
             // A snapshot of a later epoch does not show which proposals of this epoch the next leader kept.

@@ -10,6 +10,7 @@ import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
 import io.zookit.wire.ServerLine;
+import io.zookit.wire.StoredValue;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
 import java.nio.charset.StandardCharsets;
@@ -27,11 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoredMembership {
     private static final Logger LOG = LoggerFactory.getLogger(StoredMembership.class);
-
-    /**
-     * The key of the zxid, in hexadecimal, up to which the log has no reconfiguration newer than the stored membership.
-     */
-    private static final String SETTLED = "membershipSettled";
 
     private static final int HEX = 16;
 
@@ -52,14 +48,14 @@ public final class StoredMembership {
         this.storage = storage;
         this.settings = settings;
         this.configured = settings.configured().toText();
-        byte[] value = storage.values().get(Membership.STORED_AS);
+        byte[] value = storage.values().get(StoredValue.MEMBERSHIP.key());
         String text = value == null ? "" : new String(value, StandardCharsets.UTF_8);
         this.linesComment = MembershipRules.linesCommentIn(text);
         try {
             this.known = KnownMemberships.parseStored(text);
             known.all().forEach(Membership::of);
         } catch (MembershipFormatException e) {
-            throw new CorruptStorageException(storage.location() + ": the value " + Membership.STORED_AS
+            throw new CorruptStorageException(storage.location() + ": the value " + StoredValue.MEMBERSHIP.key()
                     + " is not a valid membership: " + e.getMessage());
         }
     }
@@ -212,7 +208,7 @@ public final class StoredMembership {
     }
 
     private long settledZxid() {
-        byte[] value = storage.values().get(SETTLED);
+        byte[] value = storage.values().get(StoredValue.MEMBERSHIP_SETTLED.key());
         if (value == null) {
             return 0;
         }
@@ -222,7 +218,7 @@ public final class StoredMembership {
             LOG.warn(
                     "Invalid zxid in {} (key {}); reading the entire log to recover the ensemble membership",
                     storage.location(),
-                    SETTLED);
+                    StoredValue.MEMBERSHIP_SETTLED.key());
             return 0;
         }
     }
@@ -233,7 +229,7 @@ public final class StoredMembership {
      */
     void settle(long snapshotZxid) {
         if (snapshotZxid > settledZxid()) {
-            storage.values().put(SETTLED, Long.toHexString(snapshotZxid).getBytes(StandardCharsets.US_ASCII));
+            storage.values().put(StoredValue.MEMBERSHIP_SETTLED.key(), Long.toHexString(snapshotZxid).getBytes(StandardCharsets.US_ASCII));
         }
     }
 
@@ -275,8 +271,8 @@ public final class StoredMembership {
     private void write(KnownMemberships next) {
         known = next;
         byte[] value = (linesComment + next.storedText()).getBytes(StandardCharsets.UTF_8);
-        if (!Arrays.equals(value, storage.values().get(Membership.STORED_AS))) {
-            storage.values().put(Membership.STORED_AS, value);
+        if (!Arrays.equals(value, storage.values().get(StoredValue.MEMBERSHIP.key()))) {
+            storage.values().put(StoredValue.MEMBERSHIP.key(), value);
         }
     }
 }

@@ -17,6 +17,7 @@ import io.zookit.tck.PluginUnderTest;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.StoredValue;
 import io.zookit.wire.TxnCodec;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
@@ -203,7 +204,7 @@ class StoredMembershipTest {
     @Test
     void dataWithoutAHashKeepsItsReconfigurationAndThenAcceptsEdits() {
         Membership running = NEXT.withVersion(Zxid.of(1, 2));
-        storage.values().put(Membership.STORED_AS, running.text().getBytes(StandardCharsets.UTF_8));
+        storage.values().put(StoredValue.MEMBERSHIP.key(), running.text().getBytes(StandardCharsets.UTF_8));
         StoredMembership upgraded = open(CONFIGURED, true);
         assertEquals(running, upgraded.start().active());
         activate(upgraded, running);
@@ -224,7 +225,7 @@ class StoredMembershipTest {
     @Test
     void anUpgradeKeepsAForcedQuorum() {
         storage.values()
-                .put(Membership.STORED_AS, "server.1=a:1:2\nversion=700000000".getBytes(StandardCharsets.UTF_8));
+                .put(StoredValue.MEMBERSHIP.key(), "server.1=a:1:2\nversion=700000000".getBytes(StandardCharsets.UTF_8));
         new StoredHistory(storage).saveCommitted(Zxid.of(7, 1), ForcedOrigin.of(7, 42));
         assertEquals(1, open(CONFIGURED, true).start().active().voters().size());
     }
@@ -248,7 +249,7 @@ class StoredMembershipTest {
     }
 
     private Membership saved() {
-        byte[] value = storage.values().get(Membership.STORED_AS);
+        byte[] value = storage.values().get(StoredValue.MEMBERSHIP.key());
         return value == null ? CONFIGURED : Membership.parse(value);
     }
 }

@@ -12,9 +12,6 @@ public enum Fork {
     /** A quorum has continued without this history. The member neither votes nor follows. */
     CONFLICT;
 
-    /** The key under which a server's storage keeps the value. */
-    public static final String STORED_AS = "forked";
-
     /** Returns the stored form for a history that ends with a zxid. */
     public String text(long lastZxid) {
         return name().toLowerCase(Locale.ROOT) + " " + Zxid.epoch(lastZxid);

@@ -17,6 +17,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -278,7 +279,7 @@ class RepairTest {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
             Server member = ensemble.server(1);
             new DirectorySite(member.config(), ServerClock.system(), member::storage)
-                    .setAside(Map.of(StoredValues.UNSYNCED, new byte[1]));
+                    .setAside(Map.of(StoredValue.UNSYNCED.key(), new byte[1]));
             Files.move(member.setAside().get(0).resolve("mapdb-1"), member.dataDir.resolve("mapdb-1"));
 
             member.start().awaitStatus("integrity=ok");

@@ -4,7 +4,6 @@ import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.Scrubber;
 import io.zookit.integrity.StateReader;
-import io.zookit.integrity.StoredValues;
 import io.zookit.simulator.storage.SimulatedSite;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.world.CrashMode;
@@ -14,6 +13,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.tck.SteppedThreads;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.StoredValue;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +205,7 @@ final class ObservedRepair {
         checkAllowed();
         StoredDataView data = process.storage();
         long acceptedEpoch = data.epochs().accepted();
-        String membership = data.value(StoredValues.MEMBERSHIP);
+        String membership = data.value(StoredValue.MEMBERSHIP.key());
         world.trace(server.id(), "sets data aside", 0, 0);
         server.setsDataAside();
         process.cutBegins(0);
@@ -217,7 +217,7 @@ final class ObservedRepair {
         process.cutAfter(0);
         if (!data.isUnsynced()
                 || data.epochs().accepted() < acceptedEpoch
-                || !data.value(StoredValues.MEMBERSHIP).equals(membership)) {
+                || !data.value(StoredValue.MEMBERSHIP.key()).equals(membership)) {
             throw server.breaks(
                     "I37", "lacks its sync mark, accepted epoch or membership after setting its data aside");
         }

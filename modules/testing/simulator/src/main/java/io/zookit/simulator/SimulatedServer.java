@@ -2,7 +2,6 @@ package io.zookit.simulator;
 
 import io.zookit.ensemble.MemberSettings;
 import io.zookit.ensemble.MissingData;
-import io.zookit.integrity.StoredValues;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
@@ -20,6 +19,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.SteppedThreads;
+import io.zookit.wire.StoredValue;
 import io.zookit.zab.membership.Membership;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -213,7 +213,7 @@ final class SimulatedServer implements ServerView {
             lost = before;
             wiped = true;
         }
-        if (!storage().value(StoredValues.MEMBERSHIP).equals(before.value(StoredValues.MEMBERSHIP))) {
+        if (!storage().value(StoredValue.MEMBERSHIP.key()).equals(before.value(StoredValue.MEMBERSHIP.key()))) {
             throw breaks("I37", "has lost its membership");
         }
     }

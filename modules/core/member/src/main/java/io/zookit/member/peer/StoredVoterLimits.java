@@ -7,6 +7,7 @@ import io.zookit.operation.DataLimit.Budget;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import io.zookit.tree.HeapLayout;
+import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,7 +37,7 @@ public final class StoredVoterLimits {
     public StoredVoterLimits(ValueStore values, Executor background) {
         this.values = values;
         this.background = background;
-        byte[] stored = StoredValues.ifIntact(values, StoredValues.VOTER_LIMITS);
+        byte[] stored = StoredValues.ifIntact(values, StoredValue.VOTER_LIMITS.key());
         for (String line : stored == null
                 ? List.<String>of()
                 : new String(stored, UTF_8).lines().toList()) {
@@ -68,7 +69,7 @@ public final class StoredVoterLimits {
 
     private void write(String text) {
         try {
-            values.put(StoredValues.VOTER_LIMITS, text.getBytes(UTF_8));
+            values.put(StoredValue.VOTER_LIMITS.key(), text.getBytes(UTF_8));
         } catch (StorageException failure) {
             LOG.warn(
                     "Cannot store the data limits of the voters: {}. After a restart, this server may not know the limit of a voter that is down",

@@ -30,9 +30,6 @@ public record Membership(
     /** The server id that means "no server". */
     public static final long NO_SERVER = Long.MIN_VALUE;
 
-    /** The key under which a server's storage keeps the membership. */
-    public static final String STORED_AS = "membership";
-
     /**
      * Validates that there is at least one voter, that the groups, if any, contain exactly the voters, each once, and
      * that no weight is negative and the weight of each group fits in a {@code long}.

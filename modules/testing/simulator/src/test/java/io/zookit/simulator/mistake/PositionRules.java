@@ -4,7 +4,6 @@ import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.StateReader;
-import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.SimulatedSite;
 import io.zookit.simulator.storage.Storages;
@@ -12,6 +11,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.SteppedThreads;
+import io.zookit.wire.StoredValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class PositionRules implements Supplier<List<String>> {
     private boolean copyIsUnconfirmedAfterACrash() {
         SimulatedDisk disk = new SimulatedDisk();
         try (DataRepair repair = open(disk)) {
-            repair.storage().values().put(StoredValues.UNSYNCED, "yes".getBytes(StandardCharsets.UTF_8));
+            repair.storage().values().put(StoredValue.UNSYNCED.key(), "yes".getBytes(StandardCharsets.UTF_8));
             append(repair.storage(), Zxid.of(1, 1));
             try (DataRepair restarted = open(disk.afterKill())) {
                 return restarted.isUnconfirmed();

@@ -33,8 +33,7 @@ public final class RepairMistakes {
                     List.of(new Edit(
                             "integrity",
                             "DataRepair",
-                            "kept.put(StoredValues.MEMBERSHIP, values.membership().getBytes(UTF_8));",
-                            ""))),
+                            "-> values.membership();", "-> \"\";"))),
             entry(
                     Mutant.REPAIR_LEAVES_NO_SYNC_MARK,
                     List.of(new Edit("integrity", "DataRepair", "StoredValues.LOST", "StoredValues.SYNCED"))),

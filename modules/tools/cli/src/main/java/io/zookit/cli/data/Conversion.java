@@ -27,6 +27,7 @@ import io.zookit.storage.StorageResolver;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import io.zookit.storage.StoredExtent;
+import io.zookit.wire.StoredValue;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -46,20 +47,6 @@ import java.util.UUID;
  * heap than the server.
  */
 final class Conversion {
-    /** The keys of the metadata values that are copied with the data. */
-    private static final List<String> VALUES = List.of(
-            StoredValues.ACCEPTED_EPOCH,
-            StoredValues.CURRENT_EPOCH,
-            StoredValues.MEMBERSHIP,
-            StoredValues.MEMBERSHIP_COPY,
-            StoredValues.SESSION_SECRET,
-            StoredValues.UNSYNCED,
-            StoredValues.FORKED,
-            StoredValues.COMMITTED,
-            StoredValues.VOTER_LIMITS,
-            StoredValues.CLIENT_DEMAND,
-            StoredValues.POSITION);
-
     /** A log may keep appended records in memory until they are synced. */
     private static final int SYNC_BYTES = 4 << 20;
 
@@ -274,10 +261,10 @@ final class Conversion {
             copyLog(source.log(), state.zxid(), copy.log());
             state.replayRest();
         }
-        for (String name : VALUES) {
-            byte[] value = StoredValues.ifIntact(source.values(), name);
+        for (StoredValue stored : StoredValue.values()) {
+            byte[] value = stored.survivesConversion() ? StoredValues.ifIntact(source.values(), stored.key()) : null;
             if (value != null) {
-                copy.values().put(name, value);
+                copy.values().put(stored.key(), value);
             }
         }
         // The copied log may create or delete znodes after the snapshot.

@@ -3,10 +3,11 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
 import io.zookit.status.SocketNetwork;
+import io.zookit.wire.CommitMark;
 import io.zookit.wire.ForcedOrigin;
+import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -92,13 +93,13 @@ public final class ForceQuorumCommand extends RebuildCommand {
         Optional<Path> copy = config.prepare(nowMillis);
         long origin = ForcedOrigin.of(epoch, new SecureRandom().nextLong());
         Map<String, String> values = Map.of(
-                StoredValues.ACCEPTED_EPOCH,
+                StoredValue.ACCEPTED_EPOCH.key(),
                 Integer.toString(epoch),
-                StoredValues.CURRENT_EPOCH,
+                StoredValue.CURRENT_EPOCH.key(),
                 Integer.toString(epoch),
-                StoredValues.COMMITTED,
-                StoredValues.committed(Zxid.of(epoch, 1), origin),
-                StoredValues.MEMBERSHIP,
+                StoredValue.COMMITTED.key(),
+                new CommitMark(Zxid.of(epoch, 1), origin).text(),
+                StoredValue.MEMBERSHIP.key(),
                 config.linesComment(stored.values().membership()) + line + "\nversion="
                         + Long.toHexString(Zxid.of(epoch, 1)));
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);

@@ -6,13 +6,13 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
-import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.storage.StoredExtent;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipRules;
+import io.zookit.wire.StoredValue;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -38,9 +38,6 @@ import picocli.CommandLine.Option;
         },
         mixinStandardHelpOptions = true)
 public final class MembersCommand extends DataCommand {
-    /** The key under which a storage plugin holds the membership. */
-    static final String STORED_AS = StoredValues.MEMBERSHIP;
-
     @Option(
             names = "--replace",
             description =
@@ -76,7 +73,7 @@ public final class MembersCommand extends DataCommand {
 
     @Override
     int run(Storage storage, PrintWriter out) {
-        byte[] value = storage.values().get(STORED_AS);
+        byte[] value = storage.values().get(StoredValue.MEMBERSHIP.key());
         String stored = value == null ? "" : new String(value, StandardCharsets.UTF_8);
         print("stored with the data", stored, out);
         print("in " + place(), configured, out);
@@ -89,7 +86,7 @@ public final class MembersCommand extends DataCommand {
             return ExitCodes.FINDINGS;
         }
         if (replace) {
-            storage.values().put(STORED_AS, withVersion(storage).getBytes(StandardCharsets.UTF_8));
+            storage.values().put(StoredValue.MEMBERSHIP.key(), withVersion(storage).getBytes(StandardCharsets.UTF_8));
             out.println("replaced: the data now uses the members in " + place()
                     + ". Repeat this on each member's host, then start the servers");
             return ExitCodes.NORMAL;

@@ -14,6 +14,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.LostLog;
 import io.zookit.storage.StoredExtent;
+import io.zookit.wire.StoredValue;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -43,8 +44,8 @@ record ReadableData(
         return with(place, context, (storage, inspected) -> {
             Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
-            kept.computeIfAbsent(StoredValues.SESSION_SECRET, storage.values()::get);
-            kept.put(StoredValues.SNAPSHOT_FORMAT, inspected.snapshotFormat());
+            Stream.of(StoredValue.values()).filter(StoredValue::survivesRebuild).forEach(value -> kept.computeIfAbsent(value.key(), storage.values()::get));
+            kept.put(StoredValue.SNAPSHOT_FORMAT_KEY, inspected.snapshotFormat());
             List<String> lost = new ArrayList<>();
             inspected.lostState().forEach(damage -> lost.add(damage.description()));
             int lostBefore = lost.size();

@@ -17,6 +17,7 @@ import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.tree.BrokenSnapshotException;
+import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ import java.util.Map;
  */
 record SnapshotConversion(ToolContext context, DataLocation place, String format, PrintWriter out) {
     /** The name of the setting, and of the value in which the storage keeps the format of its directory. */
-    static final String FORMAT = "snapshotFormat";
+    static final String FORMAT = StoredValue.SNAPSHOT_FORMAT_KEY;
 
     private static final String STORAGE = "mapdb";
     private static final String KEY = "storage." + STORAGE + "." + FORMAT;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.zookit.integrity.StoredValues;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.StoredValue;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ public final class StoredDemand {
     public StoredDemand(ValueStore values, Executor background) {
         this.values = values;
         this.background = background;
-        byte[] stored = StoredValues.ifIntact(values, StoredValues.CLIENT_DEMAND);
+        byte[] stored = StoredValues.ifIntact(values, StoredValue.CLIENT_DEMAND.key());
         String text = stored == null ? "" : new String(stored, UTF_8);
         bytes = text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
@@ -49,7 +50,7 @@ public final class StoredDemand {
 
     private void write(long current) {
         try {
-            values.put(StoredValues.CLIENT_DEMAND, Long.toString(current).getBytes(UTF_8));
+            values.put(StoredValue.CLIENT_DEMAND.key(), Long.toString(current).getBytes(UTF_8));
         } catch (StorageException failure) {
             LOG.warn(
                     "Cannot store the memory demand of the clients: {}. After a restart, writes may take the memory of their watches",
