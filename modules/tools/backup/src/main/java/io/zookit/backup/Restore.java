@@ -57,14 +57,14 @@ public final class Restore {
      */
     public RestoreSummary run(Path file, RestoreOptions options) throws IOException {
         BackupSummary summary = BackupReader.verify(file);
-        List<String> lostMargins = new ArrayList<>();
+        List<String> formatWarnings = new ArrayList<>();
         PathMapping placement;
         AncestorAcls ancestors;
         SavedZnode top;
         try (BackupReader reader = BackupReader.open(file)) {
             placement = PathMapping.of(reader.header(), options, connection);
             if (!reader.hasVersions() && options.versionMargin() > 0) {
-                lostMargins.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
+                formatWarnings.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
                         + " from versions may repeat.");
             }
             ancestors = reader.header().ancestors();
@@ -94,16 +94,17 @@ public final class Restore {
                 throw new BackupException(refusal.get(0));
             }
         }
+        List<String> lostMargins;
         try {
             // Raise the epoch before any znode is written, because an empty ensemble permits that without superuser
             // rights.
-            lostMargins.addAll(new EpochAdvance(connection, summary.zxid(), options).run());
+            lostMargins = new EpochAdvance(connection, summary.zxid(), options).run();
         } catch (ClientException failure) {
             throw RestoreTarget.failure(connection, failure, NOTHING_WRITTEN);
         }
         return RestoreTarget.run(connection, "The znodes written so far remain. " + REPEAT, session -> new Run(
                         file, options, placement, session)
-                .restore(summary, missing, lostMargins));
+                .restore(summary, missing, formatWarnings, lostMargins));
     }
 
     /** Refuses ancestors that would expose the subtree, or whose ACLs would keep this session from restoring it. */
@@ -216,7 +217,7 @@ public final class Restore {
             }
         }
 
-        RestoreSummary restore(BackupSummary summary, List<SavedZnode> ancestors, List<String> lostMargins)
+        RestoreSummary restore(BackupSummary summary, List<SavedZnode> ancestors, List<String> formatWarnings, List<String> lostMargins)
                 throws IOException {
             Report report = new Report(this::reported);
             SubtreeWriter writer = new SubtreeWriter(
@@ -265,7 +266,8 @@ public final class Restore {
             notes.addAll(0, report.notes(REPEAT));
             boolean marginsApplied = lostMargins.isEmpty()
                     && (options.versionMargin() == 0 || report.versionWarnings().isEmpty());
-            List<String> warnings = new ArrayList<>(lostMargins);
+            List<String> warnings = new ArrayList<>(formatWarnings);
+            warnings.addAll(lostMargins);
             warnings.addAll(report.versionWarnings());
             List<String> open = withoutAcl(ancestors).stream()
                     .filter(createdAncestors::contains)

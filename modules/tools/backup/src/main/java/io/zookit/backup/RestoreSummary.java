@@ -11,7 +11,7 @@ import java.util.List;
  * @param notes differences between the restored znodes and the backup
  * @param warnings reasons why zxids or data versions of the original ensemble may repeat, and ancestors that were
  *     created without an ACL
- * @param marginsApplied whether zxids and data versions have the requested margins
+ * @param marginsApplied whether zxids, and any data versions in the backup, have the requested margins
  */
 public record RestoreSummary(
         BackupSummary backup,

@@ -431,7 +431,7 @@ class ContinuityTest {
         assertEquals(9, summary.backup().znodes());
         assertEquals(List.of(), summary.notes());
         assertOne("has no data versions", summary.warnings());
-        assertFalse(summary.marginsApplied());
+        assertTrue(summary.marginsApplied());
         assertArrayEquals(bytes("hello"), znodes.get("/app").bytes());
         assertNull(znodes.get("/app/queue").bytes());
         assertEquals(
