@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * if the log has a gap, because the server received a snapshot from its leader, lost a file, or cannot decode old records.
  */
 final class Timeline {
-    /** The digest of a tree with only the built-in znodes. */
-    private static final long EMPTY_TREE_DIGEST = 1_371_985_504L;
-
     private static final int CANDIDATES_MAX = 10;
 
     /**
@@ -108,7 +105,7 @@ final class Timeline {
         LoggedTxn first = log.firstAfter(0);
         LoggedTxn.Digest digest = first == null ? null : first.digest();
         if (first != null && digest != null && first.txn() instanceof Txn.CreateSession) {
-            return digest.value() == EMPTY_TREE_DIGEST;
+            return digest.value() == LoggedTxn.Digest.OF_EMPTY_TREE;
         }
         return Zxid.epoch(run.first()) <= 1;
     }

@@ -84,7 +84,9 @@ final class CachedValues implements ValueStore {
         writing.lock();
         try {
             if (name.equals(StoredValue.COMMITTED.key())) {
-                onOrigin.accept(CommitMark.parse(new String(value, UTF_8)).orElse(CommitMark.NONE).origin());
+                onOrigin.accept(CommitMark.parse(new String(value, UTF_8))
+                        .orElse(CommitMark.NONE)
+                        .origin());
             }
             stored.put(name, value);
             if (!isWrittenByThePlugin(name)) {

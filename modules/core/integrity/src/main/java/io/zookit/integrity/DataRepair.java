@@ -179,8 +179,8 @@ public final class DataRepair implements AutoCloseable {
 
     /** Rewrites the values that can be derived from others. A full disk must not keep the server from starting. */
     private void restoreRedundant(StoredValues values) {
-        Map<String, String> restored = new TreeMap<>(
-                Map.of(StoredValue.POSITION.key(), DurablePosition.UNKNOWN.text(), StoredValue.MEMBERSHIP_SETTLED.key(), "0"));
+        Map<String, String> restored = new TreeMap<>(Map.of(
+                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.text(), StoredValue.MEMBERSHIP_SETTLED.key(), "0"));
         restored.keySet().retainAll(values.problems().keySet());
         if (!values.membership().isEmpty()) {
             restored.put(StoredValue.MEMBERSHIP.key(), values.membership());
@@ -237,14 +237,21 @@ public final class DataRepair implements AutoCloseable {
     private static Map<String, byte[]> keptValues(StoredValues values, byte[] snapshotFormat) {
         Map<String, byte[]> kept = new TreeMap<>();
         for (StoredValue value : StoredValue.values()) {
-            String text = switch (value) {
-                case UNSYNCED -> StoredValues.LOST;
-                case ACCEPTED_EPOCH -> Long.toString(values.highestEpoch());
-                case CURRENT_EPOCH -> "0";
-                case COMMITTED -> CommitMark.NONE.text();
-                case MEMBERSHIP -> values.membership();
-                case FORKED, MEMBERSHIP_COPY, MEMBERSHIP_SETTLED, POSITION, SESSION_SECRET, VOTER_LIMITS, CLIENT_DEMAND -> "";
-            };
+            String text =
+                    switch (value) {
+                        case UNSYNCED -> StoredValues.LOST;
+                        case ACCEPTED_EPOCH -> Long.toString(values.highestEpoch());
+                        case CURRENT_EPOCH -> "0";
+                        case COMMITTED -> CommitMark.NONE.text();
+                        case MEMBERSHIP -> values.membership();
+                        case FORKED,
+                                MEMBERSHIP_COPY,
+                                MEMBERSHIP_SETTLED,
+                                POSITION,
+                                SESSION_SECRET,
+                                VOTER_LIMITS,
+                                CLIENT_DEMAND -> "";
+                    };
             if (!text.isEmpty()) {
                 kept.put(value.key(), text.getBytes(UTF_8));
             }

@@ -56,7 +56,9 @@ public final class IntegrityCheck {
         long accepted = values.epoch(StoredValue.ACCEPTED_EPOCH);
         long required = Math.max(
                 values.epoch(StoredValue.CURRENT_EPOCH), values.position().acceptedEpoch());
-        if (options.isMember() && accepted < required && !values.problems().containsKey(StoredValue.ACCEPTED_EPOCH.key())) {
+        if (options.isMember()
+                && accepted < required
+                && !values.problems().containsKey(StoredValue.ACCEPTED_EPOCH.key())) {
             found.add(lostState(
                     "the value acceptedEpoch is missing or outdated: epoch " + required + " had been accepted"));
         }
@@ -76,7 +78,8 @@ public final class IntegrityCheck {
         boolean needed =
                 switch (value.neededBy()) {
                     case MEMBER -> options.isMember();
-                    case MEMBER_WITHOUT_COPY -> options.isMember() && values.membership().isEmpty();
+                    case MEMBER_WITHOUT_COPY ->
+                        options.isMember() && values.membership().isEmpty();
                     case STANDALONE -> !options.isMember();
                     case NONE -> false;
                 };

@@ -25,6 +25,7 @@ public final class StateReader {
     private final NavigableMap<Long, StorageException> skipped = new TreeMap<>();
 
     private long snapshotZxid;
+    private boolean hasSnapshot;
 
     /** Receives the records of the log. */
     @FunctionalInterface
@@ -49,6 +50,7 @@ public final class StateReader {
             try {
                 T loaded = loader.apply(zxid);
                 snapshotZxid = zxid;
+                hasSnapshot = true;
                 return Optional.of(loaded);
             } catch (StorageException failure) {
                 skipped.put(zxid, failure);
@@ -92,6 +94,10 @@ public final class StateReader {
                         || !skipped.subMap(snapshotZxid, false, first, false).isEmpty())) {
             throw missing("the log begins with " + Zxid.text(first) + ", but the newest valid snapshot ends with "
                     + Zxid.text(snapshotZxid) + ": the transactions in between are missing");
+        }
+        if (!hasSnapshot && Zxid.epoch(first) != 0 && !LogStart.isEmptyTree(storage)) {
+            throw missing(
+                    "the log begins with " + Zxid.text(first) + ", and the snapshot of the state before it is missing");
         }
     }
 

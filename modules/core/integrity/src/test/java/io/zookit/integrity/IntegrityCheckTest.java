@@ -44,7 +44,8 @@ class IntegrityCheckTest {
         storage.putText(StoredValue.CURRENT_EPOCH.key(), "2");
         assertEquals(List.of(), member.values());
         storage.putText(
-                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.withEnd(0, 3).text());
+                StoredValue.POSITION.key(),
+                DurablePosition.UNKNOWN.withEnd(0, 3).text());
         assertCost(Damage.Cost.STATE, "epoch 3 had been accepted", member.values());
         assertEquals(List.of(), standalone.values());
     }

@@ -25,6 +25,7 @@ import java.util.stream.LongStream;
 /** A storage on the heap whose parts a test can remove or make unreadable. Records and snapshots have no content. */
 final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, ValueStore {
     final NavigableSet<Long> records = new TreeSet<>();
+    final Map<Long, byte[]> contents = new HashMap<>();
     final NavigableSet<Long> snapshots = new TreeSet<>();
     final Map<String, byte[]> values = new TreeMap<>();
 
@@ -140,7 +141,7 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
 
             @Override
             public ByteBuffer record() {
-                return ByteBuffer.allocate(0);
+                return ByteBuffer.wrap(contents.getOrDefault(zxid, new byte[0]));
             }
 
             @Override

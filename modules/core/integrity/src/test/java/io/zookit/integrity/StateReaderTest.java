@@ -5,16 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.Acl;
+import io.zookit.model.OpCode;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.JuteWriter;
+import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.StoredValue;
+import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StateReaderTest {
+    private static final Txn SESSION = new Txn.CreateSession(30_000);
+    private static final String NO_SNAPSHOT = "the snapshot of the state before it is missing";
+
     private final MemoryStorage storage = new MemoryStorage();
     private final List<StorageException> skipped = new ArrayList<>();
     private final List<Long> replayed = new ArrayList<>();
@@ -68,6 +78,63 @@ class StateReaderTest {
         assertEquals(5, recover());
     }
 
+    /** Replaces the log with one that starts in epoch 3. */
+    private void log(Long digest, Txn... txns) {
+        storage.records.clear();
+        for (Txn txn : txns) {
+            long zxid = Zxid.of(3, storage.records.size() + 1);
+            JuteWriter writer = new JuteWriter(64);
+            TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), txn, digest);
+            storage.records.add(zxid);
+            storage.contents.put(zxid, writer.toByteArray());
+        }
+    }
+
+    private static Txn create(String path, int parentCversion) {
+        return new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN_UNSAFE, false, 0, parentCversion);
+    }
+
+    @Test
+    void withoutASnapshotTheFirstDigestMustBeThatOfTheEmptyTree() {
+        log(LoggedTxn.Digest.OF_EMPTY_TREE, SESSION);
+        assertEquals(Zxid.of(3, 1), recover());
+        log(7L, SESSION);
+        assertMissing(NO_SNAPSHOT);
+        storage.snapshots.add(0L);
+        assertEquals(Zxid.of(3, 1), recover());
+    }
+
+    @Test
+    void withoutDigestsAsInZooKeeper34TheFirstChangeMustFitTheEmptyTree() {
+        log(
+                null,
+                SESSION,
+                new Txn.SetAcl("/", Acl.OPEN_UNSAFE, 1),
+                create("/zookeeper/quota/a", 1),
+                create("/a", 1),
+                create("/b", 2));
+        assertEquals(Zxid.of(3, 5), recover());
+        storage.putText(StoredValue.ACCEPTED_EPOCH.key(), "3");
+        for (Txn later : List.of(
+                create("/zookeepers", 2),
+                create("/a/b", 1),
+                new Txn.Delete(OpCode.DELETE, "/a"),
+                new Txn.SetAcl("/a", Acl.OPEN_UNSAFE, 1),
+                new Txn.Multi(List.of(new Txn.SetData(OpCode.SET_DATA, "/a", null, 1))))) {
+            log(null, SESSION, later);
+            assertMissing(NO_SNAPSHOT);
+            assertEquals(List.of(), replayed);
+        }
+    }
+
+    @Test
+    void aLogWithoutDigestsAndChangesNeedsTheEpochOfItsDataDirectory() {
+        log(null, SESSION);
+        assertMissing(NO_SNAPSHOT);
+        storage.putText(StoredValue.ACCEPTED_EPOCH.key(), "3");
+        assertEquals(Zxid.of(3, 1), recover());
+    }
+
     @Test
     void theLogShowsThatThePreviousEpochWasLonger() {
         storage.snapshots.add(3L);
@@ -82,10 +149,12 @@ class StateReaderTest {
     void thePositionShowsThatAnEpochLacksItsEnd() {
         storage.records.addAll(List.of(1L, 2L, Zxid.of(1, 1)));
         storage.putText(
-                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.withEpochEnd(2).text());
+                StoredValue.POSITION.key(),
+                DurablePosition.UNKNOWN.withEpochEnd(2).text());
         assertEquals(Zxid.of(1, 1), recover());
         storage.putText(
-                StoredValue.POSITION.key(), DurablePosition.UNKNOWN.withEpochEnd(3).text());
+                StoredValue.POSITION.key(),
+                DurablePosition.UNKNOWN.withEpochEnd(3).text());
         assertMissing("the log goes from 0x2 to 0x100000001");
     }
 

@@ -113,8 +113,8 @@ public final class StoredHistory {
 
     private CommitMark committed(byte[] value) {
         return CommitMark.parse(new String(value, StandardCharsets.US_ASCII).strip())
-                .orElseThrow(() -> new CorruptStorageException(
-                    storage.location() + ": the value " + COMMITTED.key() + " does not contain two hexadecimal numbers"));
+                .orElseThrow(() -> new CorruptStorageException(storage.location() + ": the value " + COMMITTED.key()
+                        + " does not contain two hexadecimal numbers"));
     }
 
     /**
@@ -182,7 +182,9 @@ public final class StoredHistory {
     /** Returns whether {@code force-quorum} has started this history in an epoch. */
     boolean isForcedIn(long epoch) {
         byte[] value = storage.values().get(COMMITTED.key());
-        return value != null && epoch != 0 && ForcedOrigin.firstEpoch(committed(value).origin(), epoch) == epoch;
+        return value != null
+                && epoch != 0
+                && ForcedOrigin.firstEpoch(committed(value).origin(), epoch) == epoch;
     }
 
     /** Returns whether there are transactions, and only a standalone server has used them. */

@@ -229,7 +229,10 @@ public final class StoredMembership {
      */
     void settle(long snapshotZxid) {
         if (snapshotZxid > settledZxid()) {
-            storage.values().put(StoredValue.MEMBERSHIP_SETTLED.key(), Long.toHexString(snapshotZxid).getBytes(StandardCharsets.US_ASCII));
+            storage.values()
+                    .put(
+                            StoredValue.MEMBERSHIP_SETTLED.key(),
+                            Long.toHexString(snapshotZxid).getBytes(StandardCharsets.US_ASCII));
         }
     }
 

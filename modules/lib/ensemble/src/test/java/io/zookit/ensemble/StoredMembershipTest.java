@@ -225,7 +225,9 @@ class StoredMembershipTest {
     @Test
     void anUpgradeKeepsAForcedQuorum() {
         storage.values()
-                .put(StoredValue.MEMBERSHIP.key(), "server.1=a:1:2\nversion=700000000".getBytes(StandardCharsets.UTF_8));
+                .put(
+                        StoredValue.MEMBERSHIP.key(),
+                        "server.1=a:1:2\nversion=700000000".getBytes(StandardCharsets.UTF_8));
         new StoredHistory(storage).saveCommitted(Zxid.of(7, 1), ForcedOrigin.of(7, 42));
         assertEquals(1, open(CONFIGURED, true).start().active().voters().size());
     }

@@ -20,7 +20,8 @@ public record CommitMark(long floor, long origin) {
             return Optional.empty();
         }
         String[] numbers = text.split(" ", -1);
-        return Optional.of(new CommitMark(Long.parseUnsignedLong(numbers[0], HEX), Long.parseUnsignedLong(numbers[1], HEX)));
+        return Optional.of(
+                new CommitMark(Long.parseUnsignedLong(numbers[0], HEX), Long.parseUnsignedLong(numbers[1], HEX)));
     }
 
     /** Returns the stored form. */

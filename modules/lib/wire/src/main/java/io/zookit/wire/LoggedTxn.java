@@ -21,5 +21,8 @@ public record LoggedTxn(TxnHeader header, Txn txn, @Nullable Digest digest) {
     public record Digest(int version, long value) {
         /** The version of the algorithm that this server uses. */
         public static final int CURRENT_VERSION = 2;
+
+        /** The value for a tree with only the built-in znodes. */
+        public static final long OF_EMPTY_TREE = 1_371_985_504L;
     }
 }

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class StoredValueTest {
     private static String keys(Predicate<StoredValue> filter) {
-        return Stream.of(StoredValue.values()).filter(filter).map(StoredValue::key).collect(Collectors.joining(" "));
+        return Stream.of(StoredValue.values())
+                .filter(filter)
+                .map(StoredValue::key)
+                .collect(Collectors.joining(" "));
     }
 
     @Test

@@ -217,7 +217,11 @@ public final class Restore {
             }
         }
 
-        RestoreSummary restore(BackupSummary summary, List<SavedZnode> ancestors, List<String> formatWarnings, List<String> lostMargins)
+        RestoreSummary restore(
+                BackupSummary summary,
+                List<SavedZnode> ancestors,
+                List<String> formatWarnings,
+                List<String> lostMargins)
                 throws IOException {
             Report report = new Report(this::reported);
             SubtreeWriter writer = new SubtreeWriter(

@@ -30,10 +30,7 @@ public final class RepairMistakes {
                     List.of(new Edit("integrity", "DataRepair", "Long.toString(values.highestEpoch())", "\"0\""))),
             entry(
                     Mutant.REPAIR_LOSES_THE_MEMBERSHIP,
-                    List.of(new Edit(
-                            "integrity",
-                            "DataRepair",
-                            "-> values.membership();", "-> \"\";"))),
+                    List.of(new Edit("integrity", "DataRepair", "-> values.membership();", "-> \"\";"))),
             entry(
                     Mutant.REPAIR_LEAVES_NO_SYNC_MARK,
                     List.of(new Edit("integrity", "DataRepair", "StoredValues.LOST", "StoredValues.SYNCED"))),

@@ -86,7 +86,8 @@ public final class MembersCommand extends DataCommand {
             return ExitCodes.FINDINGS;
         }
         if (replace) {
-            storage.values().put(StoredValue.MEMBERSHIP.key(), withVersion(storage).getBytes(StandardCharsets.UTF_8));
+            storage.values()
+                    .put(StoredValue.MEMBERSHIP.key(), withVersion(storage).getBytes(StandardCharsets.UTF_8));
             out.println("replaced: the data now uses the members in " + place()
                     + ". Repeat this on each member's host, then start the servers");
             return ExitCodes.NORMAL;

@@ -44,7 +44,9 @@ record ReadableData(
         return with(place, context, (storage, inspected) -> {
             Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
-            Stream.of(StoredValue.values()).filter(StoredValue::survivesRebuild).forEach(value -> kept.computeIfAbsent(value.key(), storage.values()::get));
+            Stream.of(StoredValue.values())
+                    .filter(StoredValue::survivesRebuild)
+                    .forEach(value -> kept.computeIfAbsent(value.key(), storage.values()::get));
             kept.put(StoredValue.SNAPSHOT_FORMAT_KEY, inspected.snapshotFormat());
             List<String> lost = new ArrayList<>();
             inspected.lostState().forEach(damage -> lost.add(damage.description()));

@@ -1,0 +1,72 @@
+package io.zookit.integrity;
+
+import io.zookit.model.Txn;
+import io.zookit.model.ZnodePath;
+import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.Storage;
+import io.zookit.wire.JuteReader;
+import io.zookit.wire.LoggedTxn;
+import io.zookit.wire.StoredValue;
+import io.zookit.wire.TxnCodec;
+import io.zookit.wire.WireFormatException;
+import java.util.Optional;
+
+/**
+ * Decides whether a log without a snapshot starts with the empty tree. The first zxid of an epoch does not show that: the earlier epochs
+ * may have had no transactions, or may have been in a snapshot that is lost.
+ */
+final class LogStart {
+    private LogStart() {}
+
+    /** Uses the digest of the first transaction if there is one, as from ZooKeeper 3.6, and otherwise the first change of a znode. */
+    static boolean isEmptyTree(Storage storage) {
+        try (LogReader reader = storage.log().read(0)) {
+            for (boolean isFirst = true; reader.next(); isFirst = false) {
+                LoggedTxn logged = TxnCodec.read(JuteReader.skippingData(reader.record()));
+                LoggedTxn.Digest digest = logged.digest();
+                if (isFirst
+                        && digest != null
+                        && digest.version() == LoggedTxn.Digest.CURRENT_VERSION
+                        && (logged.txn() instanceof Txn.CreateSession || logged.txn() instanceof Txn.Rejected)) {
+                    return digest.value() == LoggedTxn.Digest.OF_EMPTY_TREE;
+                }
+                Optional<Boolean> fits = fitsEmptyTree(logged.txn());
+                if (fits.isPresent()) {
+                    return fits.get();
+                }
+            }
+        } catch (WireFormatException malformed) {
+            // The replay reports the record.
+            return true;
+        }
+        // A member stores its epoch beside the snapshots before it logs anything, so without it that directory is lost.
+        return StoredValues.ifIntact(storage.values(), StoredValue.ACCEPTED_EPOCH.key()) != null;
+    }
+
+    /** Returns empty if the transaction fits every tree. The first znode of a client is the first child that the root counts. */
+    private static Optional<Boolean> fitsEmptyTree(Txn txn) {
+        if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
+            return multi.parts().stream()
+                    .flatMap(part -> fitsEmptyTree(part).stream())
+                    .findFirst();
+        }
+        String path = changedPath(txn);
+        if (path.equals(ZnodePath.ROOT) || (path + "/").startsWith(ZnodePath.ZOOKEEPER + "/")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                txn instanceof Txn.Create create && path.lastIndexOf('/') == 0 && create.parentCversion() <= 1);
+    }
+
+    /** Returns the root if the transaction changes no znode. */
+    private static String changedPath(Txn txn) {
+        if (txn instanceof Txn.Create create) {
+            return create.path();
+        } else if (txn instanceof Txn.Delete delete) {
+            return delete.path();
+        } else if (txn instanceof Txn.SetData set) {
+            return set.path();
+        }
+        return txn instanceof Txn.SetAcl set ? set.path() : ZnodePath.ROOT;
+    }
+}
