@@ -14,6 +14,11 @@ public record Acl(int permissions, Id id) {
     public static final List<Acl> OPEN_UNSAFE = List.of(new Acl(Permissions.ALL, Id.ANYONE));
     /** Grants read permission to everyone. */
     public static final List<Acl> READ_UNSAFE = List.of(new Acl(Permissions.READ, Id.ANYONE));
+    /**
+     * Grants all permissions to the identities with which the client has authenticated, and none to others. ZooKeeper's
+     * client calls it {@code CREATOR_ALL_ACL}. A client that has not authenticated receives {@link ErrorCode#INVALID_ACL}.
+     */
+    public static final List<Acl> CREATOR_ALL = List.of(new Acl(Permissions.ALL, new Id("auth", "")));
     /** Denies access to everyone except the superuser. An empty list would grant all permissions to everyone. */
     public static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
 
