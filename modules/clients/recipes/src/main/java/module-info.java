@@ -4,7 +4,6 @@
  */
 module io.zookit.recipes {
     requires transitive io.zookit.client;
-    requires java.management;
     requires org.slf4j;
     requires static org.jspecify;
 

@@ -2,12 +2,9 @@ package io.zookit.recipes;
 
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,8 +14,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>An earlier callback may be waiting for the caller. If the callback does not start in time, the caller runs it.
  *   <li>No other thread can run the code of a class that the caller is initializing, so the caller then runs the callback.
- *   <li>The callback itself may be waiting for the caller. The caller stops waiting if it holds a lock that the callback
- *       needs, or after a timeout, because other dependencies cannot be detected.
+ *   <li>The callback itself may be waiting for the caller. The caller stops waiting after a timeout.
  * </ul>
  */
 final class AwaitedCallback {
@@ -27,7 +23,7 @@ final class AwaitedCallback {
 
     private final Client client;
     private final Runnable callback;
-    private final AtomicReference<@Nullable Thread> runner = new AtomicReference<>();
+    private final AtomicBoolean started = new AtomicBoolean();
     private final CompletableFuture<Boolean> returned = new CompletableFuture<>();
 
     AwaitedCallback(Client client, Runnable callback) {
@@ -50,13 +46,10 @@ final class AwaitedCallback {
         client.later(this::runUnlessStarted);
         // Adds up intervals instead of reading the clock, so that a pause of the whole process causes no timeout.
         for (Duration waited = CHECK_INTERVAL; !awaitReturn(); waited = waited.plus(CHECK_INTERVAL)) {
-            Thread running = runner.get();
-            if (running == null) {
+            if (!started.get()) {
                 if (waited.compareTo(startTimeout) >= 0) {
                     runUnlessStarted();
                 }
-            } else if (waitsForLockOfCaller(running)) {
-                return;
             } else if (waited.compareTo(timeout) >= 0) {
                 LOG.warn(
                         "A listener has not returned after {} ms. The thread that added it continues.",
@@ -67,7 +60,7 @@ final class AwaitedCallback {
     }
 
     private void runUnlessStarted() {
-        if (!runner.compareAndSet(null, Thread.currentThread())) {
+        if (started.getAndSet(true)) {
             return;
         }
         try {
@@ -94,10 +87,5 @@ final class AwaitedCallback {
     private static boolean isInStaticInitializer() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
-    }
-
-    private static boolean waitsForLockOfCaller(Thread thread) {
-        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
-        return info != null && info.getLockOwnerId() == Thread.currentThread().getId();
     }
 }

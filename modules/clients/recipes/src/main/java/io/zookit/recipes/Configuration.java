@@ -25,9 +25,8 @@ public final class Configuration implements AutoCloseable {
      * Follows a configuration until the returned object is closed. The listeners are called one call at a time, on the
      * client's callback thread.
      *
-     * <p>This method waits for the listener's first call, with two exceptions that prevent deadlocks. If other callbacks delay that
-     * call by a second, or in a static initializer, the calling thread makes it. If the listener needs a lock that the calling
-     * thread holds, or takes 30 seconds, this method returns before the listener does.
+     * <p>The first call may run on the calling thread instead, if other callbacks delay it or in a static initializer. To prevent
+     * deadlocks, this method waits at most two seconds for the callback thread, and may then return before the listener does.
      *
      * @param listener receives the current value before this method returns, and then newer values in order. Of several quick changes it may
      *     receive only the last

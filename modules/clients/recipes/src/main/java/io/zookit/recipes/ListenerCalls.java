@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ListenerCalls<T> {
     private static final Duration FIRST_START_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration FIRST_CALL_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration FIRST_CALL_TIMEOUT = Duration.ofSeconds(2);
 
     private final Client client;
     private final @Nullable Consumer<T> listener;

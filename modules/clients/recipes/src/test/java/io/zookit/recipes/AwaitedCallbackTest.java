@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -95,20 +94,11 @@ class AwaitedCallbackTest {
     @Test
     void returnsIfTheCallbackNeedsAMonitorOfTheCaller() {
         synchronized (this) {
-            new AwaitedCallback(client, this::recordCall).run(NEVER, NEVER);
+            new AwaitedCallback(client, this::recordCall).run(NEVER, Duration.ZERO);
             assertEquals(List.of(), calls);
         }
         finishCallbacks();
         assertEquals(List.of(true), calls);
-    }
-
-    @Test
-    void returnsIfTheCallbackNeedsALockOfTheCaller() {
-        ReentrantLock lock = new ReentrantLock();
-        lock.lock();
-        new AwaitedCallback(client, lock::lock).run(NEVER, NEVER);
-        assertTrue(lock.hasQueuedThreads());
-        lock.unlock();
     }
 
     @Test
