@@ -51,7 +51,7 @@ final class ActiveMembers {
     }
 
     private boolean admitsThisServer(Membership members) {
-        return members.version() != 0 && members.member(settings.zab().serverId()) != null;
+        return !members.isUnversioned() && members.member(settings.zab().serverId()) != null;
     }
 
     /**
@@ -59,7 +59,7 @@ final class ActiveMembers {
      * Called before the event loop and the log thread run.
      */
     void begin() {
-        if (known.version() != 0 && !known.equals(settings.configured())) {
+        if (!known.isUnversioned() && !known.equals(settings.configured())) {
             List<String> differences = differencesFrom(known);
             if (!differences.isEmpty()) {
                 LOG.warn(

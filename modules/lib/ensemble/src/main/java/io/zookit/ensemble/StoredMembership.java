@@ -87,7 +87,7 @@ public final class StoredMembership {
         if (logged != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
             source = source(logged.toText());
         }
-        if (source == MembershipRules.Source.STORED && configured.version() == 0) {
+        if (source == MembershipRules.Source.STORED && configured.isUnversioned()) {
             linesComment = MembershipRules.linesComment(configured);
         } else if (linesComment.isEmpty()) {
             linesComment = MembershipRules.NO_LINES;
@@ -244,7 +244,7 @@ public final class StoredMembership {
     boolean overridesEdit() {
         MembershipText committed = known.committed();
         return committed != null
-                && committed.version() != 0
+                && !committed.isUnversioned()
                 && committed.servers().containsKey(settings.zab().serverId())
                 && source(committed) == MembershipRules.Source.PROVISIONAL_LINES;
     }
@@ -265,7 +265,7 @@ public final class StoredMembership {
         boolean supersedes = isNewer
                 && next.version() == active.version()
                 && committed.servers().containsKey(settings.zab().serverId());
-        if (configured.version() == 0 && (supersedes || committed.lines().equals(configured.lines()))) {
+        if (configured.isUnversioned() && (supersedes || committed.lines().equals(configured.lines()))) {
             linesComment = MembershipRules.linesComment(configured);
         }
         write(next);

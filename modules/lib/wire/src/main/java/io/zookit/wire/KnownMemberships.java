@@ -109,7 +109,7 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
         if (committed != null && !replaces(next, committed)) {
             return this;
         }
-        KnownMemberships before = committed != null && committed.version() == 0 && !committed.hasSameQuorumAs(next)
+        KnownMemberships before = committed != null && committed.isUnversioned() && !committed.hasSameQuorumAs(next)
                 ? withUndecided(committed.withVersion(Zxid.of(currentEpoch, 0)))
                 : this;
         return new KnownMemberships(

@@ -1,6 +1,5 @@
 package io.zookit.wire;
 
-import io.zookit.model.Zxid;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Optional;
@@ -65,7 +64,7 @@ public final class MembershipRules {
         if (!reconfigEnabled) {
             return Source.CONFIGURATION;
         }
-        if (configured.version() != 0) {
+        if (!configured.isUnversioned()) {
             if (stored == null || stored.version() <= configured.version()) {
                 return Source.CONFIGURATION;
             }
@@ -73,7 +72,7 @@ public final class MembershipRules {
             return keepsAnyAddress(configured, stored) ? Source.STORED : Source.PROVISIONAL_LINES;
         }
         if (stored != null
-                && Zxid.counter(stored.version()) != 0
+                && stored.isLogged()
                 && (configured.lines().equals(stored.lines())
                         || areUnchanged(serverId, configured, stored, linesComment))) {
             return Source.STORED;
@@ -120,7 +119,7 @@ public final class MembershipRules {
 
     /** Returns whether a membership has yet to replace the known ones. Its leader then assigns its epoch as the version. */
     public static boolean isProvisional(MembershipText members, KnownMemberships known) {
-        return members.version() == 0
+        return members.isUnversioned()
                 || !known.all().stream().allMatch(each -> KnownMemberships.replaces(members, each));
     }
 

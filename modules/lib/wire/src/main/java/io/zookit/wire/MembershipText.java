@@ -1,5 +1,6 @@
 package io.zookit.wire;
 
+import io.zookit.model.Zxid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -124,6 +125,16 @@ public record MembershipText(
         return (groups.isEmpty() && other.groups.isEmpty())
                 ? voters().equals(other.voters())
                 : quorum().equals(other.quorum());
+    }
+
+    /** Returns whether these are configured lines to which no leader has assigned a version. */
+    public boolean isUnversioned() {
+        return version == 0;
+    }
+
+    /** Returns whether the version is the zxid of a reconfiguration, and not 0 or the start of an epoch. */
+    public boolean isLogged() {
+        return Zxid.counter(version) != 0;
     }
 
     /** Returns a copy with another version. */

@@ -1,11 +1,11 @@
 package io.zookit.zab;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +54,7 @@ final class OutageScope {
         leaderlessMillis.values().removeIf(millis -> millis < clock.nowMillis() - EARLY_VOTE_MILLIS);
     }
 
-    void voteReceived(long serverId, ElectionNotification vote) {
+    void voteReceived(long serverId, ReceivedVote vote) {
         if (vote.state() == PeerState.LOOKING || (vote.peerEpoch() <= lastEpoch && vote.leader() != lastLeader)) {
             leaderlessMillis.put(serverId, clock.nowMillis());
         } else {

@@ -1,6 +1,5 @@
 package io.zookit.zab;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
@@ -18,6 +17,7 @@ import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 
 /** Holds the current role, and makes every transition. No other class creates a role. */
 final class Roles implements Transitions {
@@ -68,7 +68,7 @@ final class Roles implements Transitions {
     }
 
     /** Passes a voter's notification to the role, unless it is the claim of a leader that has just been given up. */
-    void voteReceived(long serverId, ElectionNotification vote) {
+    void voteReceived(long serverId, ReceivedVote vote) {
         outage.voteReceived(serverId, vote);
         if (established
                 && vote.state() != PeerState.LOOKING
@@ -172,7 +172,7 @@ final class Roles implements Transitions {
     }
 
     @Override
-    public void redeliver(long serverId, ElectionNotification vote) {
+    public void redeliver(long serverId, ReceivedVote vote) {
         role.voteReceived(serverId, vote);
     }
 

@@ -1,16 +1,17 @@
 package io.zookit.zab;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.election.Election;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
 import org.jspecify.annotations.Nullable;
 
 /** Decides, in any role, whether a received vote is counted, and whether its sender gets a response. */
 record VoteRouter(LocalStorage storage, MembershipTracker members, Election election, Roles roles) {
-    void received(long serverId, ElectionNotification vote) {
+    void received(long serverId, ReceivedVote vote) {
         election.peers().update(serverId, vote);
         if (election.emptyHistory().yieldsTo(serverId, vote, roles.current().state() == PeerState.LOOKING)) {
             roles.discardHistory(serverId);
@@ -20,8 +21,8 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
             foreignHistoryVoted(serverId, vote, looking);
             return;
         }
-        if (looking) {
-            adoptNewerMembership(serverId, vote.config());
+        if (looking && members.reconfigEnabled()) {
+            adoptNewerMembership(serverId, vote.text().membership());
         }
         if (!members.isVoter(serverId)) {
             if (election.mayRespond(serverId, vote)) {
@@ -34,7 +35,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
         // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
         // the voter, in an endless loop.
         boolean mayRespond = vote.state() == PeerState.LOOKING && members.isVoter(members.self());
-        if (Election.isProbe(vote) || (mayRespond && (!looking || vote.round() < election.round()))) {
+        if (vote.has(VoteFlag.PROBE) || (mayRespond && (!looking || vote.round() < election.round()))) {
             election.sendNotification(serverId);
         } else if (vote.state() == PeerState.LOOKING && isLeftBehind(serverId, vote)) {
             election.sendNotification(serverId);
@@ -45,7 +46,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
      * Handles a vote whose sender or candidate has data from a different ensemble (see {@code HistoryOrigin}). The vote
      * is not counted.
      */
-    private void foreignHistoryVoted(long serverId, ElectionNotification vote, boolean looking) {
+    private void foreignHistoryVoted(long serverId, ReceivedVote vote, boolean looking) {
         if (looking) {
             long foreign = election.peers().hasForeignHistory(serverId) ? serverId : vote.leader();
             storage.floor().meetsForeignHistory(foreign, election.peers().hasNoWrites(foreign));
@@ -58,18 +59,17 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
      * Returns whether this non-voter must respond to a voter with an outdated membership. This server may be the only
      * former member that the voter can reach, and then no other server would send the new membership to that voter.
      */
-    private boolean isLeftBehind(long serverId, ElectionNotification vote) {
+    private boolean isLeftBehind(long serverId, ReceivedVote vote) {
         if (members.isVoter(members.self()) || !members.reconfigEnabled()) {
             return false;
         }
-        VotedMembership theirs = VotedMembership.in(vote.config());
+        VotedMembership theirs = vote.text().membership();
         return theirs != null
                 && theirs.active().version() < members.active().version()
                 && election.mayRespond(serverId, vote);
     }
 
-    private void adoptNewerMembership(long serverId, byte @Nullable [] config) {
-        VotedMembership theirs = members.reconfigEnabled() ? VotedMembership.in(config) : null;
+    private void adoptNewerMembership(long serverId, @Nullable VotedMembership theirs) {
         if (theirs != null && !storage.fork().isConflict() && members.adoptFromVote(serverId, theirs.active())) {
             roles.look();
         }

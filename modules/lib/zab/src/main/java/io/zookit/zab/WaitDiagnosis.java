@@ -1,6 +1,5 @@
 package io.zookit.zab;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
@@ -9,10 +8,10 @@ import io.zookit.wire.WaitReason;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.election.Election;
-import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -29,7 +28,7 @@ final class WaitDiagnosis {
     /** A conflict that persists is detected again with each attempt to follow. */
     private static final long CONFLICT_AGE_MILLIS_MAX = 10_000;
 
-    private record LastVote(ElectionNotification vote, long electionMillis) {}
+    private record LastVote(ReceivedVote vote, long electionMillis) {}
 
     private final NodeClock clock;
     private final LocalStorage storage;
@@ -54,7 +53,7 @@ final class WaitDiagnosis {
     }
 
     /** Records a vote, even one that is not counted. It shows that its sender is running. */
-    void voteReceived(long serverId, ElectionNotification vote) {
+    void voteReceived(long serverId, ReceivedVote vote) {
         if (members.isVoter(serverId)) {
             lastVotes.put(serverId, new LastVote(vote, electionMillis));
         }
@@ -143,9 +142,9 @@ final class WaitDiagnosis {
     }
 
     private Optional<Wait> abstention() {
-        Predicate<ElectionNotification> abstains = vote -> vote.leader() == Membership.NO_SERVER;
+        Predicate<ReceivedVote> abstains = ReceivedVote::abstains;
         // A damaged, stalled or conflicting voter may have the data that this server lacks.
-        SortedSet<Long> withData = votersThat(abstains.and(vote -> vote.zxid() != Long.MIN_VALUE));
+        SortedSet<Long> withData = votersThat(abstains.and(vote -> !vote.reportsNoHistory()));
         if (withData.isEmpty() && election.eligibility().isIncomplete() && members.isVoter(members.self())) {
             return Optional.of(WaitReason.MISSING_DATA.with(""));
         }
@@ -154,7 +153,7 @@ final class WaitDiagnosis {
                 .map(ids -> WaitReason.VOTERS_ABSTAIN.with("the servers " + ids + " do not vote"));
     }
 
-    private SortedSet<Long> votersThat(Predicate<ElectionNotification> condition) {
+    private SortedSet<Long> votersThat(Predicate<ReceivedVote> condition) {
         SortedSet<Long> voters = members.voters();
         voters.removeIf(id -> {
             LastVote last = lastVotes.get(id);

@@ -28,6 +28,7 @@ import io.zookit.zab.storage.Unsynced;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -184,8 +185,9 @@ public final class ZabNode {
     }
 
     /** Delivers a vote. {@code serverId} identifies the peer of the link, which need not be a member. */
-    public void voteReceived(long serverId, ElectionNotification vote) {
+    public void voteReceived(long serverId, ElectionNotification notification) {
         if (isRunning() && serverId != members.self()) {
+            ReceivedVote vote = ReceivedVote.decode(notification);
             diagnosis.voteReceived(serverId, vote);
             votes.received(serverId, vote);
         }

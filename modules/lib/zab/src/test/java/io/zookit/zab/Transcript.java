@@ -13,6 +13,7 @@ import io.zookit.model.TxnHeader;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.Fork;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
@@ -22,18 +23,20 @@ import io.zookit.zab.driver.ObserverLimits;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
-import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.storage.Unsynced;
+import io.zookit.zab.vote.VoteText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -276,8 +279,11 @@ final class Transcript implements ZabEffects, StorageEffects {
     /** Words from 9 on: nothing, members 2/2 1 2 3, or origin 5, then perhaps write 1/2 (- for none), then perhaps committed. */
     private byte[] config(String[] words) {
         if (words.length > 9 && words[9].equals("origin")) {
-            String write = words.length > 12 ? new FirstWrite(firstWrite(words[12]), words.length > 13).comment() : "";
-            return HistoryOrigin.addTo(membership.text() + write, number(words[10]));
+            FirstWrite write = new FirstWrite(
+                    words.length > 12 ? firstWrite(words[12]) : FirstWrite.UNKNOWN_ZXID, words.length > 13);
+            return new VoteText(
+                            Set.of(), new VotedMembership(membership, KnownMemberships.NONE), write, number(words[10]))
+                    .encode();
         }
         if (words.length > 9 && words[9].equals("needs-abstainers")) {
             return (NEEDS_ABSTAINERS + membership.text()).getBytes(StandardCharsets.UTF_8);

@@ -1,10 +1,9 @@
 package io.zookit.zab.election;
 
-import io.zookit.wire.ElectionNotification;
-import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,14 +24,13 @@ final class ConflictResolution {
         this.peers = peers;
     }
 
-    void voteReceived(long serverId, ElectionNotification vote) {
+    void voteReceived(long serverId, ReceivedVote vote) {
         nothingToLose.remove(serverId);
         abstaining.remove(serverId);
-        boolean abstains = vote.leader() == Membership.NO_SERVER;
         if (!peers.mayHaveWrites(serverId, vote)
-                || (abstains && vote.zxid() == storage.log().lastZxid())) {
+                || (vote.abstains() && vote.zxid() == storage.log().lastZxid())) {
             nothingToLose.add(serverId);
-        } else if (abstains) {
+        } else if (vote.abstains()) {
             abstaining.add(serverId);
         }
         check();

@@ -1,11 +1,13 @@
 package io.zookit.zab.election;
 
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.role.ActiveRole;
 import io.zookit.zab.storage.CommitFloor;
 import io.zookit.zab.storage.EmptyVote;
@@ -15,7 +17,11 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
-import java.nio.charset.StandardCharsets;
+import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
+import io.zookit.zab.vote.VoteText;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -33,21 +39,6 @@ public final class Election {
 
     /** The round number of a probe, lower than that of any real round. */
     static final long NO_ROUND = 0;
-
-    /**
-     * A comment line that precedes the member list in a notification (an election message) and requests a response from
-     * the receiver.
-     */
-    private static final String PROBE = "#probe\n";
-
-    /**
-     * A comment line that precedes the member list in a notification and signals that the sender has received nothing
-     * from its leader for the heartbeat timeout.
-     */
-    private static final String LEADER_SILENT = "#leaderSilent\n";
-
-    /** A comment line by which a candidate signals {@link ActiveRole#needsAbstainers}. */
-    private static final String NEEDS_ABSTAINERS = "#needsAbstainers\n";
 
     private record LastNotification(PeerState state, long round, long zxid, long peerEpoch, long millis) {}
 
@@ -78,11 +69,6 @@ public final class Election {
 
     private Vote vote = new Vote(Membership.NO_SERVER, 0, 0);
 
-    /** The text of {@code configOf}, which is sent with every vote. */
-    private String config;
-
-    private Membership configOf;
-
     /** @param role supplies the current role, which every notification reports */
     public Election(
             ZabSettings settings,
@@ -102,8 +88,6 @@ public final class Election {
         this.eligibility = new Eligibility(clock, effects, storage, members, peers, stored);
         this.emptyHistory = new EmptyHistoryRule(storage, members, peers, stored.emptyVote() == EmptyVote.AMONG_EMPTY);
         this.repairProof = new RepairProof(storage, members, peers, stored);
-        this.configOf = members.active();
-        this.config = configOf.text();
     }
 
     public PeerHistories peers() {
@@ -174,10 +158,10 @@ public final class Election {
      * Records a notification and what it implies about the sender's role. A sender without a candidate does not
      * consider itself a voter; a sender that votes for itself, follows or leads does.
      */
-    public void recordNotification(long serverId, ElectionNotification received) {
+    public void recordNotification(long serverId, ReceivedVote received) {
         linkMonitor.recordReceived(serverId, clock.nowMillis());
         boolean senderLooking = received.state() == PeerState.LOOKING;
-        if (received.state() == PeerState.OBSERVING || (senderLooking && received.leader() == Membership.NO_SERVER)) {
+        if (received.state() == PeerState.OBSERVING || (senderLooking && received.abstains())) {
             observes(serverId, true);
         } else if (received.leader() == serverId || !senderLooking) {
             observes(serverId, false);
@@ -203,12 +187,11 @@ public final class Election {
     }
 
     public void sendNotification(long serverId) {
-        sendNotification(serverId, round, "");
+        sendNotification(serverId, round);
     }
 
-    private void sendNotification(long serverId, long ofRound, String comment) {
-        String comments = role.get().suspectsLeader() ? comment + LEADER_SILENT : comment;
-        byte[] text = configText(role.get().needsAbstainers() ? comments + NEEDS_ABSTAINERS : comments);
+    private void sendNotification(long serverId, long ofRound, VoteFlag... flags) {
+        byte[] text = voteText(flags).encode();
         linkMonitor.recordSent(serverId, clock.nowMillis());
         PeerState state = role.get().state();
         if (members.selfIsShadow()) {
@@ -225,7 +208,7 @@ public final class Election {
      * would resend it gets no response. Otherwise two servers that each consider the other a non-voter would respond to
      * each other forever.
      */
-    public boolean mayRespond(long serverId, ElectionNotification vote) {
+    public boolean mayRespond(long serverId, ReceivedVote vote) {
         long now = clock.nowMillis();
         LastNotification last = lastNotifications.remove(serverId);
         LastNotification latest = new LastNotification(vote.state(), vote.round(), vote.zxid(), vote.peerEpoch(), now);
@@ -273,7 +256,7 @@ public final class Election {
     void probeSilentVoters() {
         for (long voter : members.voters()) {
             if (linkMonitor.needsProbe(voter, clock.nowMillis())) {
-                sendNotification(voter, NO_ROUND, "");
+                sendNotification(voter, NO_ROUND);
             }
         }
     }
@@ -294,7 +277,7 @@ public final class Election {
         }
         for (long voter : voters) {
             if (voter != members.self() && linkMonitor.isLinked(voter)) {
-                sendNotification(voter, round, PROBE);
+                sendNotification(voter, round, VoteFlag.PROBE);
             }
         }
     }
@@ -318,7 +301,7 @@ public final class Election {
         if (storage.log().origin() == HistoryOrigin.UNKNOWN && bySnapshot) {
             members.voters().stream()
                     .filter(voter -> voter != members.self() && linkMonitor.isLinked(voter))
-                    .forEach(voter -> sendNotification(voter, round, PROBE));
+                    .forEach(voter -> sendNotification(voter, round, VoteFlag.PROBE));
         } else if (storage.floor().origin() != HistoryOrigin.UNKNOWN
                 && peers.hasCommitted(leader)
                 && peers.originOf(leader) == HistoryOrigin.UNKNOWN
@@ -327,37 +310,22 @@ public final class Election {
         }
     }
 
-    public static boolean isProbe(ElectionNotification vote) {
-        return textOf(vote).startsWith(PROBE);
-    }
-
-    public static boolean suspectsLeader(ElectionNotification vote) {
-        return textOf(vote).contains(LEADER_SILENT);
-    }
-
-    static boolean needsAbstainers(ElectionNotification vote) {
-        return textOf(vote).contains(NEEDS_ABSTAINERS);
-    }
-
-    private static String textOf(ElectionNotification vote) {
-        byte[] text = vote.config();
-        return text == null ? "" : new String(text, StandardCharsets.UTF_8);
-    }
-
-    private byte[] configText(String comments) {
-        if (configOf != members.active()) {
-            configOf = members.active();
-            config = configOf.text();
+    private VoteText voteText(VoteFlag... requested) {
+        Set<VoteFlag> flags = EnumSet.noneOf(VoteFlag.class);
+        Collections.addAll(flags, requested);
+        if (role.get().suspectsLeader()) {
+            flags.add(VoteFlag.LEADER_SILENT);
+        }
+        if (role.get().needsAbstainers()) {
+            flags.add(VoteFlag.NEEDS_ABSTAINERS);
         }
         // The membership of a conflicting history must not replace that of the others.
-        String text = comments
-                + (members.isProvisional() ? members.known().voteComments() : "")
-                + (storage.fork().isConflict() ? configOf.withVersion(0).text() : config);
+        VotedMembership membership = new VotedMembership(
+                storage.fork().isConflict() ? members.active().withVersion(0) : members.active(),
+                members.isProvisional() ? members.known() : KnownMemberships.NONE);
         CommitFloor floor = storage.floor();
-        if (floor.zxid() == 0) {
-            return text.getBytes(StandardCharsets.UTF_8);
-        }
-        FirstWrite firstWrite = FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
-        return HistoryOrigin.addTo(text + firstWrite.comment(), floor.origin());
+        FirstWrite firstWrite =
+                floor.zxid() == 0 ? null : FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
+        return new VoteText(flags, membership, firstWrite, floor.origin());
     }
 }

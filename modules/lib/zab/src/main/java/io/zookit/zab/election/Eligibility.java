@@ -1,7 +1,6 @@
 package io.zookit.zab.election;
 
 import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
@@ -12,6 +11,7 @@ import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.storage.Unsynced;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
+import io.zookit.zab.vote.ReceivedVote;
 
 /**
  * Decides whether this server may vote and be a candidate. It may not if it has lost data or cannot trust it, if its
@@ -131,7 +131,7 @@ public final class Eligibility {
      * vote. The operator is notified only if the sender is looking for a leader. Otherwise the ensemble is already
      * running, and this server will receive the data shortly.
      */
-    boolean yieldsTo(long serverId, ElectionNotification vote) {
+    boolean yieldsTo(long serverId, ReceivedVote vote) {
         boolean looking = vote.state() == PeerState.LOOKING;
         yields |= provesDataLoss(serverId, vote);
         boolean first = yields && !abstains;
@@ -167,7 +167,7 @@ public final class Eligibility {
      * election then chooses the server with data. That data cannot be from this leader's own epoch, because this leader
      * would then have the data too.
      */
-    public boolean mustStepDownFor(long serverId, ElectionNotification vote) {
+    public boolean mustStepDownFor(long serverId, ReceivedVote vote) {
         boolean hasData = vote.leader() == serverId && Zxid.counter(vote.zxid()) > 0;
         if (storage.log().lastZxid() != 0 || vote.state() != PeerState.LOOKING || !hasData) {
             return false;
@@ -183,12 +183,12 @@ public final class Eligibility {
      * current epoch. The initial history of that epoch should have contained those transactions. The servers that
      * formed the epoch must therefore have lost the transactions, and the epoch is invalid.
      */
-    public boolean provesDataLoss(long serverId, ElectionNotification vote) {
+    public boolean provesDataLoss(long serverId, ReceivedVote vote) {
         return decidesWhenEmpty
                 && storage.log().lastZxid() == 0
                 && vote.state() == PeerState.LOOKING
                 && vote.leader() == serverId
-                && vote.zxid() > 0
+                && vote.hasTransactions()
                 && peers.hasCommitted(serverId)
                 && Zxid.epoch(vote.zxid()) < storage.epochs().current();
     }

@@ -1,7 +1,5 @@
 package io.zookit.zab.election;
 
-import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.FirstWrite;
@@ -9,6 +7,7 @@ import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
+import io.zookit.zab.vote.ReceivedVote;
 
 /**
  * Decides whether a server may discard its transaction log. This is allowed only if the log contains no client writes
@@ -47,11 +46,11 @@ public final class EmptyHistoryRule {
                 && storage.log().lastZxid() != 0
                 && storage.log().firstWriteZxid() == FirstWrite.NO_ZXID
                 && !storage.log().isBusy()
-                && (proposed == null || Zxid.counter(proposed.version()) == 0);
+                && (proposed == null || !proposed.isLogged());
     }
 
     /** Returns whether a vote shows a history that takes precedence over this server's. */
-    public boolean yieldsTo(long serverId, ElectionNotification vote, boolean looking) {
+    public boolean yieldsTo(long serverId, ReceivedVote vote, boolean looking) {
         FirstWrite theirs = peers.firstWriteOf(serverId);
         if (!mayDiscard() || theirs == null) {
             return false;

@@ -2,7 +2,6 @@ package io.zookit.zab.election;
 
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
@@ -13,6 +12,8 @@ import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,13 +44,13 @@ public final class Looking extends ActiveRole {
     private final VoteTally tally;
 
     /** The latest notification, from any round, of each server that is following or leading. */
-    private final Map<Long, ElectionNotification> settled = new TreeMap<>();
+    private final Map<Long, ReceivedVote> settled = new TreeMap<>();
 
     /** Servers that responded while they still had a leader, and so have discarded this server's vote. */
     private final SortedSet<Long> missedVote = new TreeSet<>();
 
     /** The latest notification of each server that was received before this server could vote. */
-    private final Map<Long, ElectionNotification> early = new TreeMap<>();
+    private final Map<Long, ReceivedVote> early = new TreeMap<>();
 
     /**
      * Whether voters of the active membership are preferred as candidates until the next notification timeout. See
@@ -184,9 +185,9 @@ public final class Looking extends ActiveRole {
         notifyPauseMillis = settings.timing().resendMin();
         notifyMillis = clock.nowMillis() + notifyPauseMillis;
         propose(first);
-        Map<Long, ElectionNotification> earlyVotes = new TreeMap<>(early);
+        Map<Long, ReceivedVote> earlyVotes = new TreeMap<>(early);
         early.clear();
-        for (Map.Entry<Long, ElectionNotification> vote : earlyVotes.entrySet()) {
+        for (Map.Entry<Long, ReceivedVote> vote : earlyVotes.entrySet()) {
             if (hasEnded()) {
                 return;
             }
@@ -253,7 +254,7 @@ public final class Looking extends ActiveRole {
     }
 
     @Override
-    public void voteReceived(long serverId, ElectionNotification vote) {
+    public void voteReceived(long serverId, ReceivedVote vote) {
         boolean neededAbstainers = needsAbstainers();
         count(serverId, vote);
         if (!neededAbstainers && !hasEnded() && needsAbstainers()) {
@@ -261,7 +262,7 @@ public final class Looking extends ActiveRole {
         }
     }
 
-    private void count(long serverId, ElectionNotification vote) {
+    private void count(long serverId, ReceivedVote vote) {
         election.eligibility().voteArrived();
         conflict.voteReceived(serverId, vote);
         if (voting && unableToLead && !election.eligibility().cannotLead()) {
@@ -278,11 +279,11 @@ public final class Looking extends ActiveRole {
         }
         if (!members.isVoter(vote.leader())) {
             joinRound(vote);
-            if (!hasEnded() && vote.zxid() != Long.MIN_VALUE) {
+            if (!hasEnded() && !vote.reportsNoHistory()) {
                 yieldIfItHasData(serverId, vote);
             }
             if (!hasEnded() && vote.state() == PeerState.LOOKING && vote.round() == election.round()) {
-                abstains(serverId, vote.zxid() == Long.MIN_VALUE);
+                abstains(serverId, vote.reportsNoHistory());
             }
             return;
         }
@@ -294,8 +295,8 @@ public final class Looking extends ActiveRole {
         }
     }
 
-    private void yieldIfItHasData(long serverId, ElectionNotification vote) {
-        boolean hasData = vote.zxid() > 0 || vote.peerEpoch() > 0;
+    private void yieldIfItHasData(long serverId, ReceivedVote vote) {
+        boolean hasData = vote.hasTransactions() || vote.peerEpoch() > 0;
         if (hasData && election.eligibility().yieldsTo(serverId, vote)) {
             initial = ownVote();
             propose(initial);
@@ -307,7 +308,7 @@ public final class Looking extends ActiveRole {
      * candidate. An example is a server that is a voter in the proposed membership but has not received that membership
      * yet. Joining is necessary because that server ignores votes from earlier rounds.
      */
-    private void joinRound(ElectionNotification received) {
+    private void joinRound(ReceivedVote received) {
         if (received.state() == PeerState.LOOKING && received.round() > election.round()) {
             beginRound(received.round());
             propose(initial);
@@ -349,10 +350,10 @@ public final class Looking extends ActiveRole {
             return false;
         }
         // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
-        boolean anyVoteHasData = tally.votes().values().stream().anyMatch(received -> received.zxid() > 0);
+        boolean anyVoteHasData = tally.votes().values().stream().anyMatch(ReceivedVote::hasTransactions);
         Vote best = null;
-        for (ElectionNotification received : tally.votes().values()) {
-            Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+        for (ReceivedVote received : tally.votes().values()) {
+            Vote vote = Vote.of(received);
             boolean hasMore = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
             boolean isCandidate =
                     tally.mayLead(vote.leader()) && vote.zxid() >= storage.log().lastZxid();
@@ -360,8 +361,8 @@ public final class Looking extends ActiveRole {
                 best = vote;
             }
         }
-        ElectionNotification ofCandidate = best == null ? null : tally.votes().get(best.leader());
-        boolean isNeeded = ofCandidate != null && Election.needsAbstainers(ofCandidate);
+        ReceivedVote ofCandidate = best == null ? null : tally.votes().get(best.leader());
+        boolean isNeeded = ofCandidate != null && ofCandidate.has(VoteFlag.NEEDS_ABSTAINERS);
         boolean isInvited = isNeeded && !election.eligibility().isDamaged();
         if (!isInvited && !tally.hasEveryVoterResponded()) {
             return false;
@@ -387,9 +388,9 @@ public final class Looking extends ActiveRole {
                 && (tally.needsNewVoters() || tally.needsAbstainersToReconfigure());
     }
 
-    private void lookingVote(long serverId, ElectionNotification received) {
-        Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
-        if (received.zxid() == -1 || received.round() < election.round()) {
+    private void lookingVote(long serverId, ReceivedVote received) {
+        Vote vote = Vote.of(received);
+        if (received.isUninitialized() || received.round() < election.round()) {
             return;
         }
         boolean hasMissedVote = missedVote.remove(serverId);
@@ -473,8 +474,8 @@ public final class Looking extends ActiveRole {
     /** Returns the best of the given vote, the initial vote and the votes received in this round. */
     private Vote best(Vote vote) {
         Vote best = beats(initial, vote) ? initial : vote;
-        for (ElectionNotification received : tally.votes().values()) {
-            Vote other = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+        for (ReceivedVote received : tally.votes().values()) {
+            Vote other = Vote.of(received);
             if (received.state() == PeerState.LOOKING && tally.mayLead(other.leader()) && beats(other, best)) {
                 best = other;
             }
@@ -521,8 +522,8 @@ public final class Looking extends ActiveRole {
      * reconfiguration in the local log does not prevent this server from joining that leader, because a leader that
      * lacks the reconfiguration has a quorum of the preceding membership.
      */
-    private void settledVote(long serverId, ElectionNotification received) {
-        Vote vote = new Vote(received.leader(), received.zxid(), received.peerEpoch());
+    private void settledVote(long serverId, ReceivedVote received) {
+        Vote vote = Vote.of(received);
         if (received.round() == election.round()) {
             tally.add(serverId, received);
             if (members.activeQuorum().holds(id -> tally.inRound(id, vote, received))
@@ -538,7 +539,7 @@ public final class Looking extends ActiveRole {
         }
     }
 
-    private static boolean sameSettled(@Nullable ElectionNotification one, ElectionNotification other) {
+    private static boolean sameSettled(@Nullable ReceivedVote one, ReceivedVote other) {
         if (one == null || one.leader() != other.leader()) {
             return false;
         }
@@ -551,7 +552,7 @@ public final class Looking extends ActiveRole {
      * Returns whether the reported leader can be accepted. Another server is followed only if its own notification
      * reports LEADING.
      */
-    private boolean leads(Map<Long, ElectionNotification> votes, ElectionNotification received) {
+    private boolean leads(Map<Long, ReceivedVote> votes, ReceivedVote received) {
         if (received.leader() == members.self()) {
             // The other servers may have elected this server before it lost its data. The zxid does not show that if
             // its log was empty at that time.
@@ -559,7 +560,7 @@ public final class Looking extends ActiveRole {
                     && received.round() == election.round()
                     && received.zxid() <= storage.log().lastZxid();
         }
-        ElectionNotification ofLeader = votes.get(received.leader());
+        ReceivedVote ofLeader = votes.get(received.leader());
         return ofLeader != null && ofLeader.state() == PeerState.LEADING;
     }
 
@@ -567,8 +568,8 @@ public final class Looking extends ActiveRole {
      * Sets damaged data aside, if a leader continues its history and the driver allows that. Otherwise the responses to the next
      * notification cause a retry.
      */
-    private boolean repair(long leader, Map<Long, ElectionNotification> votes) {
-        ElectionNotification ofLeader = votes.get(leader);
+    private boolean repair(long leader, Map<Long, ReceivedVote> votes) {
+        ReceivedVote ofLeader = votes.get(leader);
         if (ofLeader == null || ofLeader.leader() != leader) {
             return false;
         }
@@ -588,7 +589,7 @@ public final class Looking extends ActiveRole {
         return allowed;
     }
 
-    private void decide(Vote vote, long round, Map<Long, ElectionNotification> votes) {
+    private void decide(Vote vote, long round, Map<Long, ReceivedVote> votes) {
         if (election.eligibility().isDamaged()) {
             // This server supports no candidate, so a quorum of the others has reported this leader.
             if (vote.leader() != members.self()) {
@@ -610,8 +611,8 @@ public final class Looking extends ActiveRole {
     }
 
     /** Returns whether a leader has a quorum without this voter, and may have writes that this voter could overwrite. */
-    private boolean isIndependent(long leader, Map<Long, ElectionNotification> votes) {
-        ElectionNotification ofLeader = votes.get(leader);
+    private boolean isIndependent(long leader, Map<Long, ReceivedVote> votes) {
+        ReceivedVote ofLeader = votes.get(leader);
         return ofLeader != null
                 && members.isVoter(members.self())
                 && election.peers().mayHaveWrites(leader, ofLeader)

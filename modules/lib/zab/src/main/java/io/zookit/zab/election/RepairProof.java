@@ -1,12 +1,12 @@
 package io.zookit.zab.election;
 
 import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +44,7 @@ public final class RepairProof {
      * @param vote its own notification, with the zxid that it was elected with
      * @param supporters it and the servers that support it. They report the origin if it runs Apache ZooKeeper
      */
-    Optional<String> doubt(ElectionNotification vote, List<Long> supporters) {
+    Optional<String> doubt(ReceivedVote vote, List<Long> supporters) {
         if (committedZxid == 0) {
             return Optional.empty();
         }
@@ -59,7 +59,7 @@ public final class RepairProof {
                             : leader + " has another history");
         }
         // A shadow never has the only copy.
-        if (origins.isEmpty() && vote.zxid() <= 0 && !members.selfIsShadow()) {
+        if (origins.isEmpty() && !vote.hasTransactions() && !members.selfIsShadow()) {
             return Optional.of(leader + " was elected without data");
         }
         return includesCommitted(vote)
@@ -67,7 +67,7 @@ public final class RepairProof {
                 : Optional.of(leader + " lacks the committed transaction " + Zxid.text(committedZxid));
     }
 
-    private boolean includesCommitted(ElectionNotification vote) {
+    private boolean includesCommitted(ReceivedVote vote) {
         long epoch = Zxid.epoch(committedZxid);
         boolean leadsThatEpoch = vote.peerEpoch() == epoch && vote.zxid() <= Zxid.of(epoch, 0);
         // A zxid with counter 0 marks the start of an epoch, and is in no log.

@@ -1,6 +1,7 @@
 package io.zookit.zab.election;
 
 import io.zookit.zab.membership.Membership;
+import io.zookit.zab.vote.ReceivedVote;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 public record Vote(long leader, long zxid, long peerEpoch) {
     /** The vote of a server that has no candidate and reports no history. */
     public static final Vote NONE = new Vote(Membership.NO_SERVER, Long.MIN_VALUE, Long.MIN_VALUE);
+
+    static Vote of(ReceivedVote received) {
+        return new Vote(received.leader(), received.zxid(), received.peerEpoch());
+    }
 
     /**
      * Returns whether this vote beats another: by epoch, then by zxid, then by server id. With equal histories, a voter

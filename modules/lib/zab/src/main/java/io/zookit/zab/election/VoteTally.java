@@ -1,9 +1,9 @@
 package io.zookit.zab.election;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +18,7 @@ final class VoteTally {
     private final Election election;
 
     /** The latest vote of each server in this round, whether it is looking or already has a leader. */
-    private final Map<Long, ElectionNotification> ofRound = new TreeMap<>();
+    private final Map<Long, ReceivedVote> ofRound = new TreeMap<>();
 
     /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
     private final SortedSet<Long> abstaining = new TreeSet<>();
@@ -31,7 +31,7 @@ final class VoteTally {
         this.election = election;
     }
 
-    void add(long serverId, ElectionNotification vote) {
+    void add(long serverId, ReceivedVote vote) {
         ofRound.put(serverId, vote);
     }
 
@@ -56,7 +56,7 @@ final class VoteTally {
         withoutData.clear();
     }
 
-    Map<Long, ElectionNotification> votes() {
+    Map<Long, ReceivedVote> votes() {
         return Collections.unmodifiableMap(ofRound);
     }
 
@@ -70,7 +70,7 @@ final class VoteTally {
 
     boolean needsNewVoters() {
         LongPredicate hasData = id -> id == members.self()
-                || (isLooking(id) && Objects.requireNonNull(ofRound.get(id)).zxid() > 0);
+                || (isLooking(id) && Objects.requireNonNull(ofRound.get(id)).hasTransactions());
         return !members.activeQuorum().holds(hasData)
                 && members.newest() == members.active()
                 && MembershipRules.newVotersMayHelp(members.known(), hasData);
@@ -91,7 +91,7 @@ final class VoteTally {
     }
 
     private boolean isLooking(long voter) {
-        ElectionNotification received = ofRound.get(voter);
+        ReceivedVote received = ofRound.get(voter);
         return received != null && received.state() == PeerState.LOOKING;
     }
 
@@ -121,7 +121,7 @@ final class VoteTally {
         if (serverId == members.self()) {
             return true;
         }
-        ElectionNotification received = ofRound.get(serverId);
+        ReceivedVote received = ofRound.get(serverId);
         return received != null
                 && received.leader() == vote.leader()
                 && received.zxid() == vote.zxid()
@@ -132,11 +132,11 @@ final class VoteTally {
      * Returns whether a voter supports the leader that a following or leading server reported in this round. This
      * server's own vote counts too.
      */
-    boolean inRound(long serverId, Vote vote, ElectionNotification received) {
+    boolean inRound(long serverId, Vote vote, ReceivedVote received) {
         if (serverId == members.self()) {
             return election.vote().equals(vote);
         }
-        ElectionNotification other = ofRound.get(serverId);
+        ReceivedVote other = ofRound.get(serverId);
         return other != null
                 && other.leader() == received.leader()
                 && (other.state() != PeerState.LOOKING

@@ -1,7 +1,6 @@
 package io.zookit.zab.leader;
 
 import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -14,6 +13,7 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
@@ -230,7 +230,7 @@ final class Discovery {
     }
 
     /** Steps down, without waiting for the timeout, as soon as too few voters support this server. */
-    void voteReceived(long serverId, ElectionNotification vote) {
+    void voteReceived(long serverId, ReceivedVote vote) {
         boolean senderLooking = vote.state() == PeerState.LOOKING;
         long round = election.round();
         boolean hasRestarted = vote.round() < round

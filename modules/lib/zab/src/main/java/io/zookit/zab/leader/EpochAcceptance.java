@@ -1,6 +1,5 @@
 package io.zookit.zab.leader;
 
-import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.LocalStorage;
@@ -54,7 +53,7 @@ final class EpochAcceptance {
         this.members = members;
         this.historyEnd = historyEnd;
         Membership next = members.newest();
-        boolean changes = next != members.active() && Zxid.counter(next.version()) != 0;
+        boolean changes = next != members.active() && next.isLogged();
         this.changeZxid = changes ? next.version() : 0;
         note(members.self(), historyEnd);
     }

@@ -1,7 +1,6 @@
 package io.zookit.zab.leader;
 
 import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
@@ -18,6 +17,7 @@ import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.Synchronization;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -458,7 +458,7 @@ public final class Leading extends ActiveRole {
 
     /** Steps down if this leader has no data but the sender of the vote does. */
     @Override
-    public void voteReceived(long serverId, ElectionNotification vote) {
+    public void voteReceived(long serverId, ReceivedVote vote) {
         if (election.eligibility().mustStepDownFor(serverId, vote)) {
             transitions.startElection("server " + serverId + " has data, and this leader has none");
             // Without this vote, the servers that have no data would elect each other again.

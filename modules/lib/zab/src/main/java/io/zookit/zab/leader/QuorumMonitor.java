@@ -1,6 +1,5 @@
 package io.zookit.zab.leader;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
@@ -11,6 +10,7 @@ import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +93,7 @@ final class QuorumMonitor {
     }
 
     /** Handles a voter's notification, which may be the response to a probe. */
-    void voteReceived(long serverId, ElectionNotification vote) {
+    void voteReceived(long serverId, ReceivedVote vote) {
         heardMillis.put(serverId, timer.activeMillis());
         Learner learner = learners.ofVoter(serverId);
         if (learner != null && vote.state() == PeerState.FOLLOWING && vote.leader() == members.self()) {

@@ -1,12 +1,13 @@
 package io.zookit.zab.learner;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.election.Election;
 import io.zookit.zab.role.HeartbeatTimer;
 import io.zookit.zab.tracker.MembershipTracker;
+import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -75,7 +76,7 @@ final class LeaderMonitor {
     }
 
     /** Handles a voter's notification, which may be the response to a probe. */
-    void voteReceived(long serverId, ElectionNotification vote, long epoch) {
+    void voteReceived(long serverId, ReceivedVote vote, long epoch) {
         boolean sameLeader = vote.state() != PeerState.LOOKING && vote.leader() == leader && vote.peerEpoch() <= epoch;
         if (vote.state() == PeerState.LOOKING && suspectedMillis >= timer.activeMillis() - timer.timeoutMillis() / 2) {
             // That voter may have left on the strength of this server's suspicion. It can keep its clients only in a
@@ -84,7 +85,7 @@ final class LeaderMonitor {
         }
         if (sameLeader && serverId == leader) {
             received();
-        } else if (suspects && (!sameLeader || Election.suspectsLeader(vote))) {
+        } else if (suspects && (!sameLeader || vote.has(VoteFlag.LEADER_SILENT))) {
             lostMillis.put(serverId, timer.activeMillis());
         } else {
             lostMillis.remove(serverId);

@@ -2,7 +2,6 @@ package io.zookit.zab.learner;
 
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -20,6 +19,7 @@ import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.Synchronization;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -204,7 +204,7 @@ public final class LearnerRole extends ActiveRole {
     }
 
     @Override
-    public void voteReceived(long serverId, ElectionNotification vote) {
+    public void voteReceived(long serverId, ReceivedVote vote) {
         boolean laterRound = vote.state() == PeerState.LOOKING && vote.round() > election.round();
         if (!observer && !handshake.isComplete() && serverId == leader() && laterRound) {
             transitions.startElection("the elected leader, server " + serverId + ", has started a new election");

@@ -33,7 +33,7 @@ final class PendingMembership {
      */
     void dropUnlogged() {
         Membership proposed = members.proposed();
-        if (proposed != null && Zxid.counter(proposed.version()) == 0) {
+        if (proposed != null && !proposed.isLogged()) {
             members.proposed(null);
         }
     }
@@ -69,7 +69,7 @@ final class PendingMembership {
 
     private void settle(@Nullable Membership candidate, long committedZxid) {
         if (candidate != null
-                && (candidate.version() <= committedZxid || Zxid.counter(candidate.version()) == 0)
+                && (candidate.version() <= committedZxid || !candidate.isLogged())
                 && (settled == null || candidate.version() > settled.version())) {
             settled = candidate;
         }

@@ -1,5 +1,6 @@
 package io.zookit.zab.membership;
 
+import io.zookit.model.Zxid;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;
 import io.zookit.wire.Quorum;
@@ -161,6 +162,16 @@ public record Membership(
     /** Returns the quorum rule of this membership. */
     public Quorum quorum() {
         return Quorum.of(voters(), groups, weights);
+    }
+
+    /** Returns whether these are configured lines to which no leader has assigned a version. */
+    public boolean isUnversioned() {
+        return version == 0;
+    }
+
+    /** Returns whether the version is the zxid of a reconfiguration, and not 0 or the start of an epoch. */
+    public boolean isLogged() {
+        return Zxid.counter(version) != 0;
     }
 
     /** Returns a copy with another version. */

@@ -1,6 +1,5 @@
 package io.zookit.zab.role;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.Phase;
@@ -8,6 +7,7 @@ import io.zookit.zab.driver.TransferOutcome;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.tracker.Learners;
 import io.zookit.zab.tracker.Synchronization;
+import io.zookit.zab.vote.ReceivedVote;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -76,7 +76,7 @@ public class ActiveRole {
     public void electionLinksChanged(long serverId, boolean up) {}
 
     /** Handles an election notification from a voter. */
-    public void voteReceived(long serverId, ElectionNotification vote) {}
+    public void voteReceived(long serverId, ReceivedVote vote) {}
 
     public void leaderLinkUp(long link) {}
 

@@ -1,6 +1,6 @@
 package io.zookit.zab.role;
 
-import io.zookit.wire.ElectionNotification;
+import io.zookit.zab.vote.ReceivedVote;
 
 /** The role changes that a role can request. Each takes effect before the method returns. A reason is a phrase for the log. */
 public interface Transitions {
@@ -32,5 +32,5 @@ public interface Transitions {
     void setDataAside();
 
     /** Passes the vote that has ended a role to the next role, because the sender would not resend it soon. */
-    void redeliver(long serverId, ElectionNotification vote);
+    void redeliver(long serverId, ReceivedVote vote);
 }

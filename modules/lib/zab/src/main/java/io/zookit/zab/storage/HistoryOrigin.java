@@ -2,8 +2,6 @@ package io.zookit.zab.storage;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.ForcedOrigin;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the <em>origin</em> of a transaction history: a hash of its first transaction header, which serves as a
@@ -24,8 +22,6 @@ public final class HistoryOrigin {
 
     /** The length of a transaction header. */
     private static final int HEADER_BYTES = 32;
-
-    private static final String LINE = "\n#origin=";
 
     /** The constants of the 64-bit FNV-1a hash. */
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
@@ -52,35 +48,5 @@ public final class HistoryOrigin {
      */
     public static boolean predates(long lastZxid, long origin, long epoch) {
         return lastZxid > 0 && Zxid.epoch(lastZxid) < ForcedOrigin.firstEpoch(origin, epoch);
-    }
-
-    /** Appends an origin comment to a member list. */
-    public static byte[] addTo(String members, long origin) {
-        return (members + LINE + Long.toHexString(origin)).getBytes(StandardCharsets.UTF_8);
-    }
-
-    /**
-     * Returns whether a member list has an origin comment, even with an unknown origin. If so, the sender has committed
-     * data.
-     */
-    public static boolean isPresent(byte @Nullable [] config) {
-        return config != null && new String(config, StandardCharsets.UTF_8).contains(LINE);
-    }
-
-    /** Parses the origin comment of a member list. Returns {@link #UNKNOWN} if it is absent or malformed. */
-    public static long in(byte @Nullable [] config) {
-        if (config == null) {
-            return UNKNOWN;
-        }
-        String text = new String(config, StandardCharsets.UTF_8);
-        int line = text.lastIndexOf(LINE);
-        try {
-            return line < 0
-                    ? UNKNOWN
-                    : Long.parseUnsignedLong(
-                            text.substring(line + LINE.length()).strip(), 16);
-        } catch (NumberFormatException e) {
-            return UNKNOWN;
-        }
     }
 }

@@ -104,7 +104,7 @@ public final class MembershipTracker {
 
     /** Sets the memberships that were stored at startup. */
     public void recovered(KnownMemberships stored) {
-        known = reconfigEnabled() && active.version() != 0 ? withCommitted(stored, active.toText()) : stored;
+        known = reconfigEnabled() && !active.isUnversioned() ? withCommitted(stored, active.toText()) : stored;
         updateRequiredQuorum();
     }
 
@@ -125,8 +125,8 @@ public final class MembershipTracker {
     /** Returns whether a server votes in a membership that an edit may have activated, or is about to replace. */
     public boolean mayHaveVoted(long serverId) {
         return known.all().stream()
-                .anyMatch(each -> each.voters().contains(serverId)
-                        && (Zxid.counter(each.version()) == 0 || each.version() != newest().version()));
+                .anyMatch(each ->
+                        each.voters().contains(serverId) && (!each.isLogged() || each.version() != newest().version()));
     }
 
     /** See {@link MembershipRules#isProvisional}. */
@@ -139,7 +139,7 @@ public final class MembershipTracker {
      * as soon as this server has acknowledged that epoch.
      */
     public void proposeWithEpoch(Membership next) {
-        if (Zxid.counter(next.version()) == 0) {
+        if (!next.isLogged()) {
             KnownMemberships before = newest() == active ? known : known.withUndecided(newest().toText());
             save(before.withUndecided(next.toText()));
         }
@@ -154,7 +154,7 @@ public final class MembershipTracker {
      */
     public void synchronizesWith(@Nullable VotedMembership vote, long epoch) {
         long version = Zxid.of(epoch, 0);
-        supersededBelow = vote != null && vote.active().version() == 0 ? version : 0;
+        supersededBelow = vote != null && vote.active().isUnversioned() ? version : 0;
         if (vote == null || !vote.isProvisional() || !reconfigEnabled()) {
             return;
         }
@@ -192,7 +192,7 @@ public final class MembershipTracker {
     public void served() {
         MembershipText served = active.toText().withVersion(reconfigEnabled() ? active.version() : 0);
         if (ofLeader != null
-                && served.version() != 0
+                && !served.isUnversioned()
                 && ofLeader.version() == served.version()
                 && !served.hasSameQuorumAs(ofLeader.toText())) {
             served = ofLeader.toText();

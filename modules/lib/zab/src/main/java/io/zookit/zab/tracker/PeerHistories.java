@@ -1,12 +1,12 @@
 package io.zookit.zab.tracker;
 
-import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
-import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteText;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,7 +34,7 @@ public final class PeerHistories {
     private final Map<Long, Long> votedEpochs = new TreeMap<>();
 
     /** The last notification of each voter. */
-    private final Map<Long, ElectionNotification> lastVotes = new TreeMap<>();
+    private final Map<Long, ReceivedVote> lastVotes = new TreeMap<>();
 
     public PeerHistories(LocalStorage storage, MembershipTracker members) {
         this.storage = storage;
@@ -42,25 +42,25 @@ public final class PeerHistories {
     }
 
     /** Records whether a voter's notification reports committed data and, if so, the origin of that data. */
-    public void update(long serverId, ElectionNotification vote) {
+    public void update(long serverId, ReceivedVote vote) {
         if (vote.state() == PeerState.LOOKING && members.isVoter(serverId)) {
             // A damaged server reports its accepted epoch, without a zxid.
-            votedEpochs.put(serverId, vote.zxid() > 0 ? vote.peerEpoch() : 0);
+            votedEpochs.put(serverId, vote.hasTransactions() ? vote.peerEpoch() : 0);
         }
         if (members.isVoter(serverId)) {
             lastVotes.put(serverId, vote);
         } else {
             lastVotes.remove(serverId);
         }
-        byte[] config = vote.config();
+        VoteText text = vote.text();
         Report earlier = reports.remove(serverId);
         withoutOrigin.remove(serverId);
-        if (!HistoryOrigin.isPresent(config)) {
+        if (text.firstWrite() == null) {
             if (members.isVoter(serverId)) {
                 withoutOrigin.add(serverId);
             }
         } else if (members.isVoter(serverId)) {
-            reports.put(serverId, new Report(HistoryOrigin.in(config), FirstWrite.in(config), vote.peerEpoch()));
+            reports.put(serverId, new Report(text.origin(), text.firstWrite(), vote.peerEpoch()));
         } else if (earlier != null) {
             reports.put(serverId, new Report(earlier.origin(), null, 0));
         }
@@ -68,20 +68,19 @@ public final class PeerHistories {
 
     /** Returns whether a voter's last notification has supported this server in an election round or a later one. */
     public boolean hasElected(long serverId, long round) {
-        ElectionNotification vote = lastVotes.get(serverId);
+        ReceivedVote vote = lastVotes.get(serverId);
         return vote != null && vote.leader() == members.self() && vote.round() >= round;
     }
 
     /** Returns the memberships in a voter's last notification, or {@code null}. */
     public @Nullable VotedMembership membershipOf(long serverId) {
-        ElectionNotification vote = lastVotes.get(serverId);
-        return vote == null ? null : VotedMembership.in(vote.config());
+        ReceivedVote vote = lastVotes.get(serverId);
+        return vote == null ? null : vote.text().membership();
     }
 
     /** Returns whether the sender of a notification may have client writes. Apache ZooKeeper reports only a zxid. */
-    public boolean mayHaveWrites(long serverId, ElectionNotification vote) {
-        boolean isDamaged = vote.leader() == Membership.NO_SERVER && vote.zxid() == 0;
-        return hasCommitted(serverId) ? !hasNoWrites(serverId) : vote.zxid() > 0 || isDamaged;
+    public boolean mayHaveWrites(long serverId, ReceivedVote vote) {
+        return hasCommitted(serverId) ? !hasNoWrites(serverId) : vote.hasTransactions() || vote.mayBeDamaged();
     }
 
     /** Returns whether a voter has reported that its history contains a committed transaction. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Fingerprint {
     private static final long PRIME = 0x9e37_79b9_7f4a_7c15L;
     private static final Set<String> LEFT_OUT =
-            Set.of("nowMillis", "sentBytes", "confirmedBytes", "bytes", "effects", "config", "configOf");
+            Set.of("nowMillis", "sentBytes", "confirmedBytes", "bytes", "effects", "config", "text");
     private static final Set<Class<?>> TYPES_LEFT_OUT = Set.of(ZabSettings.class, Random.class, Membership.class);
 
     private final Map<Class<?>, List<Field>> fieldsOf = new HashMap<>();

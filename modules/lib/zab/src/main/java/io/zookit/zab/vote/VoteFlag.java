@@ -1,0 +1,17 @@
+package io.zookit.zab.vote;
+
+/** A signal in a vote. The flags are sent in this order, because earlier releases recognize a probe only in the first line. */
+public enum VoteFlag {
+    /** The sender requests a response. */
+    PROBE("#probe\n"),
+    /** The sender has received nothing from its leader for the heartbeat timeout. */
+    LEADER_SILENT("#leaderSilent\n"),
+    /** The sender is a candidate that the voters without data may elect at once. */
+    NEEDS_ABSTAINERS("#needsAbstainers\n");
+
+    final String line;
+
+    VoteFlag(String line) {
+        this.line = line;
+    }
+}
