@@ -11,7 +11,6 @@ import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
-import io.zookit.wire.Fork;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.QuorumMessage;
@@ -107,18 +106,11 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         ZabNode node = new ZabNode(
                 settings.zab(),
                 active,
-                history.read(emptyVote()),
+                history.read(emptyVote(), recovered.known(), recovered.undecided()),
                 parts().random().nextLong(),
                 bridge,
                 dispatcher);
         publish(node, replica.initialAttributes());
-        node.storedMemberships(recovered.known());
-        Fork fork = history.fork(node.lastZxid());
-        // The file initialize is the operator's decision that this server votes again.
-        node.storedFork(fork == Fork.CONFLICT && parts().missingData().isExpected() ? Fork.STANDALONE : fork);
-        if (recovered.undecided() != null) {
-            node.recoveredMembership(recovered.undecided());
-        }
         status.update(node);
         members.begin();
         LatencyRecorder times = new LatencyRecorder(replica, parts().clock().monotonicMillis());

@@ -16,7 +16,9 @@ import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.Fork;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.StoredValue;
+import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
@@ -29,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,15 +73,26 @@ public final class StoredHistory {
      * @param emptyVote whether this server votes if it has no data
      */
     public StoredState read(EmptyVote emptyVote) {
+        return read(emptyVote, KnownMemberships.NONE, null);
+    }
+
+    /** Like {@link #read(EmptyVote)}, with the memberships that {@link StoredMembership} has recovered. */
+    StoredState read(EmptyVote emptyVote, KnownMemberships memberships, @Nullable Membership proposed) {
+        History history = history();
+        Fork fork = fork(history.lastZxid());
         return new StoredState(
                 acceptedEpoch(),
                 currentEpoch(),
-                history(),
+                history,
                 emptyVote,
                 unsynced(),
                 committedZxid(),
                 origin(),
-                WrittenZnodes.firstWriteZxid(storage));
+                WrittenZnodes.firstWriteZxid(storage),
+                // The file initialize is the operator's decision that this server votes again.
+                fork == Fork.CONFLICT && emptyVote == EmptyVote.ALWAYS ? Fork.STANDALONE : fork,
+                memberships,
+                proposed);
     }
 
     /**
@@ -170,7 +184,7 @@ public final class StoredHistory {
     }
 
     /** Returns the fork marker of the history that ends with a zxid. */
-    Fork fork(long lastZxid) {
+    private Fork fork(long lastZxid) {
         byte[] value = storage.values().get(FORKED.key());
         return value == null ? Fork.NONE : Fork.parse(new String(value, StandardCharsets.US_ASCII), lastZxid);
     }

@@ -2,7 +2,6 @@ package io.zookit.zab;
 
 import io.zookit.model.Check;
 import io.zookit.wire.ElectionNotification;
-import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -84,7 +83,7 @@ public final class ZabNode {
         this.effects = effects;
         clock = new NodeClock(settings);
         storage = new LocalStorage(settings, clock, effects, disk, stored);
-        members = new MembershipTracker(settings, effects, storage, membership, this::statusChanged);
+        members = new MembershipTracker(settings, effects, storage, membership, stored, this::statusChanged);
         election = new Election(settings, clock, effects, storage, members, stored, this::role);
         directory = new MemberDirectory(settings, effects, members);
         earlyLearners = new EarlyLearners(effects);
@@ -92,28 +91,6 @@ public final class ZabNode {
         roles = new Roles(settings, clock, effects, storage, members, election, directory, retries, earlyLearners);
         votes = new VoteRouter(storage, members, election, roles);
         diagnosis = new WaitDiagnosis(clock, storage, members, election);
-    }
-
-    /**
-     * Reports a logged reconfiguration that is not known to be committed: the newest one whose zxid is above the
-     * version of the active membership. Until it is committed or discarded, quorums of both memberships are required.
-     * Call before {@link #start}.
-     */
-    public void recoveredMembership(Membership proposed) {
-        Check.state(!started, "a recovered membership must be set before the start");
-        members.proposed(proposed);
-    }
-
-    /** Reports what {@link ZabEffects#saveMemberships} has saved. Call before {@link #start}. */
-    public void storedMemberships(KnownMemberships known) {
-        Check.state(!started, "the stored memberships must be set before the start");
-        members.recovered(known);
-    }
-
-    /** Reports the stored fork marker. Call before {@link #start}. */
-    public void storedFork(Fork fork) {
-        Check.state(!started, "the fork marker must be set before the start");
-        storage.fork().recovered(fork);
     }
 
     // ---- time

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 /** When a member records, keeps and clears the evidence of a fork. */
 class ForkMarkTest {
     private static NodeHistory started(String fork) {
-        return new NodeHistory("server 1 of 1 2 3 log 1/9 accepted 1 current 1")
-                .then("forked " + fork, "start", "up 3");
+        return new NodeHistory("server 1 of 1 2 3 log 1/9 accepted 1 current 1 forked " + fork).then("start", "up 3");
     }
 
     private static NodeHistory accepted(String... votes) {

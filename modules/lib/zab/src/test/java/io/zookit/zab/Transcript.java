@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  *   server 1 of 1 2 3 +4 log 1/5 accepted 1 current 1     the node; +4 is an observer
  *   start · time 50 · up 2 · down 2 · vote 2 LOOKING 3 1/5 round 1 epoch 1
  *   learner 7 · leader -1 · cut 7 · from 7 ACK 1/0
- *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES · marked PART · unmarked · diverged · allow-repair · forked CONFLICT
+ *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES forked CONFLICT · marked PART · unmarked · diverged · allow-repair
  *   server 1 of 1 2 3 log 1/9 committed 1/7 origin 5      both are shown when they are saved; committed - for data without a mark
  *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
  *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
@@ -76,6 +76,8 @@ final class Transcript implements ZabEffects, StorageEffects {
     private boolean repairAllowed;
     private long freeBytes;
     private long now;
+    private String[] server = {};
+    private @Nullable Membership proposed;
 
     /** Plays a transcript; the same text with the effects that there really were. */
     String play(String text) {
@@ -110,9 +112,14 @@ final class Transcript implements ZabEffects, StorageEffects {
 
     private void event(String[] words) {
         switch (words[0]) {
-            case "server" -> begin(words);
-            case "recovered" -> node.recoveredMembership(named(words, 1));
-            case "forked" -> node.storedFork(Fork.valueOf(words[1]));
+            case "server" -> {
+                proposed = null;
+                begin(words);
+            }
+            case "recovered" -> {
+                proposed = named(words, 1);
+                begin(server);
+            }
             case "start" -> node.start(now);
             case "time" -> time(Long.parseLong(words[1]));
             case "up" -> node.electionLinkUp(number(words[1]));
@@ -169,6 +176,7 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     private void begin(String[] words) {
+        server = words;
         int i = 3;
         while (i < words.length && isMember(words[i])) {
             i++;
@@ -211,7 +219,10 @@ final class Transcript implements ZabEffects, StorageEffects {
                 Unsynced.valueOf(options.getOrDefault("unsynced", "NO")),
                 committed(options.getOrDefault("committed", "0/0")),
                 Long.parseLong(options.getOrDefault("origin", "0")),
-                last == 0 ? FirstWrite.NO_ZXID : firstWrite(options.getOrDefault("write", "0/0")));
+                last == 0 ? FirstWrite.NO_ZXID : firstWrite(options.getOrDefault("write", "0/0")),
+                Fork.valueOf(options.getOrDefault("forked", "NONE")),
+                KnownMemberships.NONE,
+                proposed);
         fencing = options.containsKey("fencing");
         floor = options.containsKey("committed");
         reconfig = options.containsKey("reconfig");

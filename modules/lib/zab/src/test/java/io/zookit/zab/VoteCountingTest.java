@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.Fork;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
@@ -121,7 +123,10 @@ class VoteCountingTest {
                 Unsynced.NO,
                 last,
                 5,
-                FirstWrite.UNKNOWN_ZXID);
+                FirstWrite.UNKNOWN_ZXID,
+                Fork.NONE,
+                KnownMemberships.NONE,
+                null);
         QuietEffects effects = new QuietEffects();
         ZabNode node = new ZabNode(ZabSettings.of(1, 200, 10, 5), weighted, stored, 1, effects, effects);
         node.electionLinkUp(3);

@@ -153,7 +153,7 @@ public interface ZabEffects {
      */
     void membershipChanged(Membership membership);
 
-    /** Durably saves the memberships for {@code ZabNode.storedMemberships}, before any later storage effect. */
+    /** Durably saves the memberships for {@code StoredState.memberships}, before any later storage effect. */
     default void saveMemberships(KnownMemberships known, Membership active) {}
 
     /** Reports that the node has stopped permanently and ignores all further events. The process should exit. */

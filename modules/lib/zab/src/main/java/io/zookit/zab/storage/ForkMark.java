@@ -24,13 +24,14 @@ public final class ForkMark {
 
     private long firstRefusalMillis = Long.MAX_VALUE;
 
-    ForkMark(NodeClock clock, LocalLog log, StorageEffects disk) {
+    ForkMark(NodeClock clock, LocalLog log, StorageEffects disk, StoredState stored) {
         this.clock = clock;
         this.log = log;
         this.disk = disk;
+        recovered(stored.fork());
     }
 
-    public void recovered(Fork stored) {
+    void recovered(Fork stored) {
         fork = stored;
         markedEpoch = Zxid.epoch(log.lastZxid());
     }

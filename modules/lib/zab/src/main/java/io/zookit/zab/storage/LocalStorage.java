@@ -25,7 +25,7 @@ public final class LocalStorage {
         this.log = new LocalLog(settings.limits(), stored.history(), stored.origin(), stored.firstWriteZxid(), disk);
         this.epochs = new Epochs(stored, disk);
         this.syncMark = new SyncMark(stored, disk);
-        this.fork = new ForkMark(clock, log, disk);
+        this.fork = new ForkMark(clock, log, disk, stored);
         this.floor = new CommitFloor(clock, effects, log, fork, disk, stored);
         this.stalls = new StorageStallDetector(clock, log, epochs);
     }

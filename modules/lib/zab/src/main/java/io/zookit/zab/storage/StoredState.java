@@ -1,5 +1,10 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.Fork;
+import io.zookit.wire.KnownMemberships;
+import io.zookit.zab.membership.Membership;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The persistent state that a server loads at startup.
  *
@@ -16,6 +21,10 @@ package io.zookit.zab.storage;
  *     neither exists
  * @param origin the origin of the history, or {@link HistoryOrigin#UNKNOWN}
  * @param firstWriteZxid an upper bound for the zxid of the first client write; see {@link FirstWrite}
+ * @param fork the marker last saved by {@link StorageEffects#saveFork}
+ * @param memberships the memberships last saved by {@code ZabEffects.saveMemberships}
+ * @param proposed a logged reconfiguration that is not known to be committed. Until it is committed or discarded, its quorum is
+ *     required too
  */
 public record StoredState(
         long acceptedEpoch,
@@ -25,7 +34,10 @@ public record StoredState(
         Unsynced unsynced,
         long committedZxid,
         long origin,
-        long firstWriteZxid) {
+        long firstWriteZxid,
+        Fork fork,
+        KnownMemberships memberships,
+        @Nullable Membership proposed) {
     /** The {@code committedZxid} of data from a server that did not save its commit position. */
     public static final long UNMARKED = -1;
 
@@ -42,7 +54,10 @@ public record StoredState(
                 unsynced,
                 0,
                 HistoryOrigin.UNKNOWN,
-                history.lastZxid() == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID);
+                history.lastZxid() == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID,
+                Fork.NONE,
+                KnownMemberships.NONE,
+                null);
     }
 
     /** Creates the state of a server that votes even if it has no data. */

@@ -12,6 +12,7 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.LocalStorage;
+import io.zookit.zab.storage.StoredState;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -25,7 +26,7 @@ public final class MembershipTracker {
     private final Runnable listener;
     private Membership active;
     private @Nullable Membership proposed;
-    private KnownMemberships known = KnownMemberships.NONE;
+    private KnownMemberships known;
     /** The membership in the last NEWLEADER. */
     private @Nullable Membership ofLeader;
     /** The text of the last save, or an empty string before the first one. */
@@ -40,15 +41,24 @@ public final class MembershipTracker {
 
     /** @param listener see {@link #statusChanged} */
     public MembershipTracker(
-            ZabSettings settings, ZabEffects effects, LocalStorage storage, Membership active, Runnable listener) {
+            ZabSettings settings,
+            ZabEffects effects,
+            LocalStorage storage,
+            Membership active,
+            StoredState stored,
+            Runnable listener) {
         this.settings = settings;
         this.effects = effects;
         this.storage = storage;
         this.listener = listener;
         this.active = active;
+        this.proposed = stored.proposed();
+        this.known = reconfigEnabled() && !active.isUnversioned()
+                ? withCommitted(stored.memberships(), active.toText())
+                : stored.memberships();
         this.activeQuorum = active.quorum();
-        this.newestQuorum = activeQuorum;
-        this.requiredQuorum = activeQuorum;
+        this.newestQuorum = newest() == active ? activeQuorum : newest().quorum();
+        updateRequiredQuorum();
     }
 
     /** Returns this server's id. */
@@ -100,12 +110,6 @@ public final class MembershipTracker {
 
     public KnownMemberships known() {
         return known;
-    }
-
-    /** Sets the memberships that were stored at startup. */
-    public void recovered(KnownMemberships stored) {
-        known = reconfigEnabled() && !active.isUnversioned() ? withCommitted(stored, active.toText()) : stored;
-        updateRequiredQuorum();
     }
 
     private KnownMemberships withCommitted(KnownMemberships before, MembershipText next) {
