@@ -145,7 +145,7 @@ final class WaitDiagnosis {
         Predicate<ReceivedVote> abstains = ReceivedVote::abstains;
         // A damaged, stalled or conflicting voter may have the data that this server lacks.
         SortedSet<Long> withData = votersThat(abstains.and(vote -> !vote.reportsNoHistory()));
-        if (withData.isEmpty() && election.eligibility().isIncomplete() && members.isVoter(members.self())) {
+        if (withData.isEmpty() && !election.eligibility().state().mayLead() && members.isVoter(members.self())) {
             return Optional.of(WaitReason.MISSING_DATA.with(""));
         }
         return Optional.of(withData.isEmpty() ? votersThat(abstains) : withData)

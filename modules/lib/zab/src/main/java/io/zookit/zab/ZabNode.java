@@ -10,6 +10,7 @@ import io.zookit.zab.driver.LearnerCounts;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.driver.TransferOutcome;
+import io.zookit.zab.driver.VotingState;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.election.Election;
@@ -457,6 +458,11 @@ public final class ZabNode {
     /** Returns whether this server does not serve, and its clients would probably not be served sooner by another member. */
     public boolean isOutageShared() {
         return roles.outage().isShared(role());
+    }
+
+    /** Returns what this server's data allows it to do in an election. */
+    public VotingState votingState() {
+        return election.eligibility().state();
     }
 
     /** Returns the protocol phase. */

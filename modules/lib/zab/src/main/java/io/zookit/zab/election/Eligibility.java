@@ -3,6 +3,7 @@ package io.zookit.zab.election;
 import io.zookit.model.Zxid;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.VotingState;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
@@ -14,8 +15,7 @@ import io.zookit.zab.tracker.PeerHistories;
 import io.zookit.zab.vote.ReceivedVote;
 
 /**
- * Decides whether this server may vote and be a candidate. It may not if it has lost data or cannot trust it, if its
- * storage is stalled, or if it cannot receive. Kept across role changes.
+ * Derives this server's {@link VotingState} and its initial vote. Kept across role changes.
  */
 public final class Eligibility {
     private final NodeClock clock;
@@ -62,11 +62,53 @@ public final class Eligibility {
         this.storage = storage;
         this.members = members;
         this.peers = peers;
-        this.yields = stored.yields();
-        this.abstains = !stored.votes() || isDamaged();
+        this.yields = stored.emptyVote() != EmptyVote.ALWAYS && (stored.unsynced() == Unsynced.YES || stored.isEmpty());
+        this.abstains =
+                isDamaged() || (yields && (stored.unsynced() == Unsynced.YES || stored.emptyVote() == EmptyVote.NEVER));
         this.decidesWhenEmpty = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
         // EmptyVote.NEVER concerns empty directories, not a member that is being repaired.
         this.mayHelp = decidesWhenEmpty || isDamaged() || stored.unsynced() == Unsynced.YES;
+    }
+
+    public VotingState state() {
+        if (isDamaged()) {
+            return VotingState.DAMAGED;
+        }
+        return storage.fork().isConflict() ? VotingState.CONFLICTING : completeness();
+    }
+
+    /** Returns the state without regard to damage or a conflict. */
+    private VotingState completeness() {
+        if (abstains) {
+            return VotingState.LOST;
+        }
+        if (storage.syncMark().isPart()) {
+            return VotingState.PARTIAL;
+        }
+        return yields ? VotingState.EMPTY : VotingState.COMPLETE;
+    }
+
+    /** Returns the initial vote. A server that is suspended or not yet a member names no candidate, but reports its history. */
+    Vote ownVote() {
+        long id = members.self();
+        Vote abstention = new Vote(
+                Membership.NO_SERVER, storage.log().lastZxid(), storage.epochs().current());
+        return switch (state()) {
+            // This server may hold the only copy of a transaction, so no empty server may vote in its place.
+            case DAMAGED ->
+                new Vote(Membership.NO_SERVER, 0, Math.max(1, storage.epochs().accepted()));
+            case CONFLICTING -> completeness().mayLead() ? abstention : Vote.NONE;
+            case LOST, PARTIAL -> Vote.NONE;
+            case COMPLETE, EMPTY -> {
+                if (isSuspended()) {
+                    yield abstention;
+                }
+                if (members.isVoter(id)) {
+                    yield new Vote(id, abstention.zxid(), abstention.peerEpoch());
+                }
+                yield members.selfObserves() ? Vote.NONE : abstention;
+            }
+        };
     }
 
     /** Restores the right to vote, because this server has the history of a quorum. */
@@ -85,19 +127,6 @@ public final class Eligibility {
     /** Returns whether this server holds data that it cannot trust, and so may neither lead nor follow. */
     public boolean isDamaged() {
         return storage.syncMark().isDamaged();
-    }
-
-    /**
-     * Returns whether this server abstains from elections because it lacks all or part of the data and may have lost
-     * transactions. Such a server is treated as down until it has synchronized with a leader.
-     */
-    boolean abstains() {
-        return abstains;
-    }
-
-    /** Returns whether this server has lost data or has only part of it, and therefore cannot be a candidate. */
-    public boolean isIncomplete() {
-        return abstains || storage.syncMark().isPart();
     }
 
     /** Saves a {@code SyncMark} if this server lacks data when it starts to follow a leader. */
@@ -121,7 +150,7 @@ public final class Eligibility {
      * Returns whether a server whose history ends at the given zxid is acceptable as the leader. That history must not
      * end below this server's {@code CommitFloor}, and must not be empty if this server has part of the data.
      */
-    boolean mayLeadWith(long lastZxid) {
+    boolean acceptsCandidateAt(long lastZxid) {
         return lastZxid >= storage.floor().zxid()
                 && (lastZxid > 0 || !storage.syncMark().isPart());
     }
@@ -198,8 +227,11 @@ public final class Eligibility {
         isolatedUntilMillis = Long.MIN_VALUE;
     }
 
-    /** Returns whether this server could not lead now: its history conflicts, its storage is stalled, or it may be unable to receive. */
-    boolean cannotLead() {
+    /**
+     * Returns whether this server is treated as down although it may have the newest history: that history conflicts, the storage is
+     * stalled, or the server may be unable to receive.
+     */
+    boolean isSuspended() {
         return storage.fork().isConflict() || storage.stalls().isStalled() || clock.nowMillis() < isolatedUntilMillis;
     }
 

@@ -67,8 +67,8 @@ public final class Looking extends ActiveRole {
 
     private boolean voting;
 
-    /** Whether this server was unable to lead when this server last voted. */
-    private boolean unableToLead;
+    /** Whether this server was suspended when it last voted. */
+    private boolean suspended;
 
     private long beginMillis;
     private long notifyMillis = Long.MAX_VALUE;
@@ -111,7 +111,7 @@ public final class Looking extends ActiveRole {
         }
         if (!voting) {
             beginIfReady();
-        } else if (unableToLead != election.eligibility().cannotLead()) {
+        } else if (suspended != election.eligibility().isSuspended()) {
             voteAgain();
         } else if (clock.nowMillis() >= decideMillis) {
             decide(election.vote(), election.round(), tally.votes());
@@ -128,11 +128,11 @@ public final class Looking extends ActiveRole {
         }
     }
 
-    /** Replaces this server's vote after it has become able or unable to lead. */
+    /** Replaces this server's vote after its suspension has started or ended. */
     private void voteAgain() {
-        unableToLead = !unableToLead;
+        suspended = !suspended;
         election.eligibility().help(Membership.NO_SERVER);
-        initial = ownVote();
+        initial = election.eligibility().ownVote();
         propose(initial);
     }
 
@@ -171,9 +171,9 @@ public final class Looking extends ActiveRole {
         conflict.check();
         storage.epochs().raiseTo(Zxid.epoch(storage.log().lastZxid()));
         election.round(election.round() + 1);
-        unableToLead = election.eligibility().cannotLead();
+        suspended = election.eligibility().isSuspended();
         election.eligibility().help(Membership.NO_SERVER);
-        initial = ownVote();
+        initial = election.eligibility().ownVote();
         designated = election.takeDesignated();
         Vote first = initial;
         if (designated != Membership.NO_SERVER
@@ -193,44 +193,6 @@ public final class Looking extends ActiveRole {
             }
             voteReceived(vote.getKey(), vote.getValue());
         }
-    }
-
-    /**
-     * Returns whether this server casts no vote. A server with stalled storage may have the newest history but could
-     * not lead, so it is treated as down until the storage recovers.
-     */
-    private boolean abstains() {
-        return election.eligibility().abstains() || unableToLead;
-    }
-
-    /**
-     * Returns the initial vote. A voter votes for itself and an observer for no server. A server that is not yet a
-     * member votes for no candidate but still reports its own transaction history.
-     */
-    private Vote ownVote() {
-        long id = members.self();
-        if (election.eligibility().isDamaged()) {
-            // Unlike an empty server, this one may hold the only copy of a transaction, so no empty server may vote in
-            // its place.
-            return new Vote(
-                    Membership.NO_SERVER, 0, Math.max(1, storage.epochs().accepted()));
-        }
-        if (election.eligibility().isIncomplete()) {
-            return Vote.NONE;
-        }
-        if (unableToLead) {
-            return new Vote(
-                    Membership.NO_SERVER,
-                    storage.log().lastZxid(),
-                    storage.epochs().current());
-        }
-        if (members.selfObserves()) {
-            return Vote.NONE;
-        }
-        return new Vote(
-                members.isVoter(id) ? id : Membership.NO_SERVER,
-                storage.log().lastZxid(),
-                storage.epochs().current());
     }
 
     /** Sets this server's vote and sends it to all voters. */
@@ -265,7 +227,7 @@ public final class Looking extends ActiveRole {
     private void count(long serverId, ReceivedVote vote) {
         election.eligibility().voteArrived();
         conflict.voteReceived(serverId, vote);
-        if (voting && unableToLead && !election.eligibility().cannotLead()) {
+        if (voting && suspended && !election.eligibility().isSuspended()) {
             voteAgain();
             if (hasEnded()) {
                 return;
@@ -298,7 +260,7 @@ public final class Looking extends ActiveRole {
     private void yieldIfItHasData(long serverId, ReceivedVote vote) {
         boolean hasData = vote.hasTransactions() || vote.peerEpoch() > 0;
         if (hasData && election.eligibility().yieldsTo(serverId, vote)) {
-            initial = ownVote();
+            initial = election.eligibility().ownVote();
             propose(initial);
         }
     }
@@ -318,7 +280,7 @@ public final class Looking extends ActiveRole {
     /**
      * Records that a voter neither votes for a candidate nor is a candidate itself.
      *
-     * @param hasLostData true if it abstains because it has lost data; false if it is unable to lead, in which case
+     * @param hasLostData true if it abstains because it has lost data; false if it is suspended, in which case
      *     its history may be the newest
      */
     private void abstains(long serverId, boolean hasLostData) {
@@ -346,7 +308,7 @@ public final class Looking extends ActiveRole {
      */
     private boolean helpIfAllResponded() {
         boolean hasVoted = hasEnded() || members.isVoter(election.vote().leader());
-        if (!election.eligibility().mayHelp() || unableToLead || hasVoted) {
+        if (!election.eligibility().mayHelp() || suspended || hasVoted) {
             return false;
         }
         // If the ensemble has no transactions yet, only the epoch decides whether this server abstains or votes.
@@ -393,17 +355,18 @@ public final class Looking extends ActiveRole {
         if (received.isUninitialized() || received.round() < election.round()) {
             return;
         }
+        boolean votes = election.eligibility().state().votes() && !suspended;
         boolean hasMissedVote = missedVote.remove(serverId);
         if (received.round() > election.round()) {
             beginRound(received.round());
             tally.add(serverId, received);
-            propose(!abstains() && beats(vote, initial) ? vote : initial);
+            propose(votes && beats(vote, initial) ? vote : initial);
             helpIfAllResponded();
             return;
         }
         tally.add(serverId, received);
         tally.removeAbstention(serverId);
-        boolean better = !abstains() && !tally.abstains(vote.leader()) && beats(vote, election.vote());
+        boolean better = votes && !tally.abstains(vote.leader()) && beats(vote, election.vote());
         if (better) {
             propose(vote);
         } else if (!helpIfAllResponded()) {
@@ -423,7 +386,7 @@ public final class Looking extends ActiveRole {
      * epoch that started without those transactions was formed by servers that had lost their data.
      */
     private boolean beats(Vote vote, Vote other) {
-        if (election.eligibility().isDamaged() || !election.eligibility().mayLeadWith(vote.zxid())) {
+        if (election.eligibility().isDamaged() || !election.eligibility().acceptsCandidateAt(vote.zxid())) {
             return false;
         }
         if (knownOnly && isKnown(vote) != isKnown(other)) {
@@ -600,7 +563,7 @@ public final class Looking extends ActiveRole {
         storage.fork().leaderFound(isIndependent(vote.leader(), votes), vote.peerEpoch());
         if (storage.fork().isConflict()) {
             decideMillis = Long.MAX_VALUE;
-            if (!unableToLead) {
+            if (!suspended) {
                 transitions.startElection("the history of this server conflicts with that of a quorum");
             }
             return;

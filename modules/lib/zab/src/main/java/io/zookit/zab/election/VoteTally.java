@@ -106,7 +106,7 @@ final class VoteTally {
 
     /** Returns false for another server that abstains, and for this one if it may have lost data. Earlier votes may still name it. */
     boolean mayLead(long serverId) {
-        return serverId == members.self() ? !election.eligibility().abstains() : !abstaining.contains(serverId);
+        return serverId == members.self() ? election.eligibility().state().votes() : !abstaining.contains(serverId);
     }
 
     /**

@@ -185,9 +185,9 @@ final class Handshake {
             boolean counts = !promisedBefore && election.eligibility().isWitnessFor(link.leader()) && !hides;
             // A server that has lost data or has only part of it holds at most a partially transferred history, so it
             // reports epoch 0.
-            int current = election.eligibility().isIncomplete()
-                    ? 0
-                    : (int) storage.epochs().current();
+            int current = election.eligibility().state().mayLead()
+                    ? (int) storage.epochs().current()
+                    : 0;
             link.send(new QuorumMessage.AckEpoch(last, counts ? current : -1));
         }
     }

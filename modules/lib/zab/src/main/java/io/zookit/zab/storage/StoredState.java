@@ -65,17 +65,6 @@ public record StoredState(
         this(acceptedEpoch, currentEpoch, history, EmptyVote.ALWAYS, Unsynced.NO);
     }
 
-    /** Returns whether the server may vote before a leader has fully synchronized it. */
-    public boolean votes() {
-        return emptyVote == EmptyVote.ALWAYS
-                || (unsynced != Unsynced.YES && (emptyVote != EmptyVote.NEVER || !isEmpty()));
-    }
-
-    /** Returns whether the server must abstain once it finds a server with a history. */
-    public boolean yields() {
-        return emptyVote != EmptyVote.ALWAYS && (unsynced == Unsynced.YES || isEmpty());
-    }
-
     /**
      * Returns the highest zxid known to be committed. The transactions of all epochs in the log except the newest are
      * committed, because a leader proposes a transaction only after a quorum has the history of all earlier epochs.
@@ -89,7 +78,8 @@ public record StoredState(
                 : Math.max(decided, Math.min(committedZxid, history.lastZxid()));
     }
 
-    private boolean isEmpty() {
+    /** Returns whether the server has no transaction, and has taken part in no epoch. */
+    public boolean isEmpty() {
         return currentEpoch == 0 && history.lastZxid() == 0;
     }
 

@@ -13,7 +13,8 @@ public final class RepairMistakes {
                     List.of(new Edit("integrity", "IntegrityCheck", "endOfLog(values).ifPresent(found::add);", ""))),
             entry(
                     Mutant.DAMAGED_MEMBER_VOTES,
-                    List.of(new Edit("zab", "Looking", "Membership.NO_SERVER, 0, Math.max(1,", "id, 0, Math.max(1,"))),
+                    List.of(new Edit(
+                            "zab", "Eligibility", "Membership.NO_SERVER, 0, Math.max(1,", "id, 0, Math.max(1,"))),
             entry(
                     Mutant.SET_ASIDE_WITHOUT_A_QUORUM,
                     List.of(
