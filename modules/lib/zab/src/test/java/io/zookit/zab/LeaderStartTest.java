@@ -99,4 +99,18 @@ class LeaderStartTest {
                 .then("learner 6", "from 6 FOLLOWERINFO accepted 4 server 3")
                 .then("saved 5 4", "from 5 ACKEPOCH 4/6 current 4");
     }
+
+    @Test
+    void aLeaderServesOnlyOnceItsOverruledSyncMarkIsRemoved() {
+        NodeHistory acknowledged = NodeHistory.servingLeader("unsynced YES");
+        acknowledged.assertEffect("look", "LEADING SYNCHRONIZATION");
+        acknowledged.assertEffect("unmarked", "role LEADING");
+    }
+
+    @Test
+    void outdatedVotesDoNotMakeAServerWithPartialDataLead() {
+        new NodeHistory("server 3 of 1 2 3 log 1/2 accepted 2 current 1 empty AMONG_EMPTY unsynced PART")
+                .then("start", "vote 1 LOOKING 3 1/9 round 1 epoch 1")
+                .assertEffect("look", "LOOKING");
+    }
 }

@@ -568,6 +568,10 @@ public final class Looking extends ActiveRole {
             }
             return;
         }
+        if (vote.leader() == members.self() && !election.eligibility().state().mayLead()) {
+            transitions.startElection("outdated votes have elected this server, whose data is incomplete");
+            return;
+        }
         election.round(round);
         election.vote(vote);
         transitions.elected(vote.leader());

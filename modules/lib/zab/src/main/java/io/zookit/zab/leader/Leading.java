@@ -232,7 +232,8 @@ public final class Leading extends ActiveRole {
         if (members.isProvisional()) {
             members.proposeWithEpoch(members.newest().withVersion(Zxid.of(discovery.epoch(), 0)));
         }
-        storage.syncMark().complete();
+        // A leader has a mark only if an operator has overruled it.
+        storage.syncMark().remove();
         storage.epochs().enter(discovery.epoch());
         broadcast.choose(discovery.epoch());
         for (Learner learner : learners.copy()) {

@@ -52,7 +52,7 @@ public final class SyncMark {
 
     /**
      * Removes a {@link Unsynced#PART} marker, even one that an operator has overruled, because this server has the
-     * whole initial history of an epoch or is its leader. The removal must be durable before the server acknowledges
+     * whole initial history of an epoch. The removal must be durable before the server acknowledges
      * that history, because after the acknowledgement the server's log counts as a complete history of that epoch.
      */
     public void complete() {

@@ -9,7 +9,9 @@ public final class ScenarioMistakes {
             Mutant.RESUMED_DURING_AN_UPGRADE_WITHOUT_A_BARRIER,
             List.of(new Edit("member", "MemberSessions", "if (upgraded == null) {", "if (true) {")),
             Mutant.ABSTAINING_MEMBER_LEADS,
-            List.of(new Edit("zab", "Looking", "return tally.mayLead(received.leader())", "return true")),
+            List.of(
+                    new Edit("zab", "Looking", "return tally.mayLead(received.leader())", "return true"),
+                    new Edit("zab", "Looking", "!election.eligibility().state().mayLead()", "false")),
             Mutant.MOVE_IGNORES_THE_LATER_CURSOR,
             List.of(new Edit("session-moves", "MoveReplay", "replay.skipTo(request);", "")));
 
