@@ -1,7 +1,9 @@
 package io.zookit.zab;
 
+import io.zookit.model.Check;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.driver.NodeClock;
+import io.zookit.zab.driver.VotingState;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.election.Election;
@@ -100,9 +102,13 @@ final class Roles implements Transitions {
 
     @Override
     public void elected(long leader) {
+        VotingState voting = election.eligibility().state();
         if (leader == members.self()) {
+            Check.state(members.isVoter(leader), "a new leader is a voter");
+            Check.state(voting.mayLead(), "a new leader has complete data or none");
             become(new Leading(settings, clock, effects, storage, members, election, directory, this));
         } else {
+            Check.state(voting.mayFollow(), "a new learner is neither damaged nor conflicting");
             long upstream = members.selfObserves() ? retries.chooseObserverMaster(members.active(), leader) : leader;
             LeaderLink link =
                     new LeaderLink(clock, effects, storage.log(), this, leader, upstream, () -> --lastLeaderLink);
@@ -118,6 +124,7 @@ final class Roles implements Transitions {
 
     @Override
     public void establish(long epoch) {
+        Check.state(epoch == storage.epochs().current(), "an established epoch is the current one");
         established = true;
         members.served();
         storage.fork().clear();
@@ -128,6 +135,8 @@ final class Roles implements Transitions {
 
     @Override
     public void serve(long epoch) {
+        Check.state(established, "a serving member is established");
+        Check.state(storage.syncMark().isDurable(), "a serving member has a durable sync mark");
         serving = true;
         outage.serviceStarted(epoch, role.leader());
         effects.roleChanged(role.state(), epoch, role.leader());

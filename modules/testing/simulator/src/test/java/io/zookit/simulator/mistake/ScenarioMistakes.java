@@ -11,7 +11,8 @@ public final class ScenarioMistakes {
             Mutant.ABSTAINING_MEMBER_LEADS,
             List.of(
                     new Edit("zab", "Looking", "return tally.mayLead(received.leader())", "return true"),
-                    new Edit("zab", "Looking", "!election.eligibility().state().mayLead()", "false")),
+                    new Edit("zab", "Looking", "!election.eligibility().state().mayLead()", "false"),
+                    new Edit("zab", "Roles", "voting.mayLead()", "true")),
             Mutant.MOVE_IGNORES_THE_LATER_CURSOR,
             List.of(new Edit("session-moves", "MoveReplay", "replay.skipTo(request);", "")));
 
