@@ -159,12 +159,26 @@ groups:
         annotations:
           summary: "The quorum certificate of {{ $labels.instance }} has expired, so it cannot rejoin after an election."
           runbook: "docs/runbook.md#certificate-expired"
+      - alert: ZooKeeperCertificateProblem
+        expr: 'certificate_problems > 0'
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} fails its self-check, or changed TLS files were not loaded."
+          runbook: "docs/runbook.md#certificate-problem"
+      - alert: ZooKeeperQuorumCertificateRejected
+        expr: 'quorum_certificate_rejected > 0'
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Other members reject the certificate of {{ $labels.instance }}, so it cannot rejoin after an election."
+          runbook: "docs/runbook.md#certificate-problem"
       - alert: ZooKeeperCertificateEnds
         expr: 'certificate_days_left < 10'
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "A certificate of {{ $labels.instance }} expires in {{ $value | humanize }} days."
+          summary: "A certificate, CA or revocation list of {{ $labels.instance }} expires in {{ $value | humanize }} days."
           runbook: "docs/runbook.md#certificate-expired"
       # For the Helm chart's daily backup; needs kube-state-metrics. A job that has never succeeded counts from its creation.
       - alert: ZooKeeperBackupTooOld

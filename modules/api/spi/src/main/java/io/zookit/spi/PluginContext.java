@@ -71,6 +71,14 @@ public interface PluginContext {
      */
     default void readinessCheck(Supplier<Optional<String>> check) {}
 
+    /**
+     * Like {@link #readinessCheck}, for a problem that does not affect readiness. The ensemble status is degraded, and shows the warning to those
+     * who may read its details. {@code check-config} also reports it, without starting the plugin.
+     *
+     * @param check returns the problem as a clause, or empty if there is none. Must be fast, thread-safe and free of I/O
+     */
+    default void warningCheck(Supplier<Optional<String>> check) {}
+
     /** Returns the division of the server's memory. A plugin sizes its buffers by it, because the server may not have the whole JVM. */
     default MemoryBudget memoryBudget() {
         return MemoryBudget.ofThisJvm();

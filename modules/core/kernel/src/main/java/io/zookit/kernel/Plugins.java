@@ -520,6 +520,11 @@ public final class Plugins {
         return numbers.published();
     }
 
+    /** Returns the current warnings of the plugins. Thread-safe. */
+    public List<String> warnings() {
+        return readiness.warnings();
+    }
+
     /** Returns a sentence for each readiness check of a plugin that fails now. Thread-safe. */
     public List<String> readinessFailures() {
         return readiness.failures();

@@ -68,6 +68,11 @@ record ServerPluginContext(
     }
 
     @Override
+    public void warningCheck(Supplier<Optional<String>> check) {
+        readiness.addWarning(plugin, check);
+    }
+
+    @Override
     public ThreadFactory threads(String role) {
         ThreadFactory named = new NamedThreads(serverName, role);
         return work -> {

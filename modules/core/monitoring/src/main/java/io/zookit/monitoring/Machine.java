@@ -100,6 +100,11 @@ public interface Machine {
         return List.of();
     }
 
+    /** Returns the current warnings of the plugins. Returns immediately. */
+    default List<String> pluginWarnings() {
+        return List.of();
+    }
+
     /** Returns a sentence for each readiness check of a plugin that fails now. Returns immediately. */
     default List<String> readinessFailures() {
         return List.of();

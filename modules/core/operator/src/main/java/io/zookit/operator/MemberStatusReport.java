@@ -79,7 +79,13 @@ record MemberStatusReport(
         Map<String, List<Double>> measured = options.machine().plugins();
         status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
                 .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
-                .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"));
+                .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"))
+                .set(Field.CERTIFICATE_PROBLEM, flag(measured, "certificate_problems"))
+                .set(Field.QUORUM_CERTIFICATE_REJECTED, flag(measured, "quorum_certificate_rejected"));
+        List<String> warnings = options.machine().pluginWarnings().stream()
+                .map(text -> text.replaceFirst("\\.$", ""))
+                .toList();
+        status.set(Field.PLUGIN_WARNINGS, warnings.isEmpty() ? null : String.join("; ", warnings));
         List<String> failures = options.machine().readinessFailures();
         status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
         facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
@@ -101,6 +107,10 @@ record MemberStatusReport(
                 .min(Double::compare)
                 .map(days -> Math.round(days * TimeUnit.DAYS.toSeconds(1)))
                 .orElse(null);
+    }
+
+    private static @Nullable String flag(Map<String, List<Double>> measured, String metric) {
+        return measured.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? "true" : null;
     }
 
     private static boolean isClient(ClientConnection connection) {

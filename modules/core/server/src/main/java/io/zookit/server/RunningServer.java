@@ -321,7 +321,8 @@ final class RunningServer implements AutoCloseable {
                 this::secureClientAddress,
                 stalls.track(plugins::numbers),
                 stalls.track(plugins::publishedMetrics),
-                stalls.track(plugins::readinessFailures));
+                stalls.track(plugins::readinessFailures),
+                stalls.track(plugins::warnings));
     }
 
     /**

@@ -68,6 +68,7 @@ final class ServerMachine implements Machine {
     private final Supplier<Map<String, List<Double>>> plugins;
     private final Supplier<List<Metric>> pluginMetrics;
     private final Supplier<List<String>> readinessFailures;
+    private final Supplier<List<String>> pluginWarnings;
 
     /**
      * @param identity the id and addresses of this server
@@ -87,7 +88,8 @@ final class ServerMachine implements Machine {
             Supplier<Optional<InetSocketAddress>> secureClients,
             Supplier<Map<String, List<Double>>> plugins,
             Supplier<List<Metric>> pluginMetrics,
-            Supplier<List<String>> readinessFailures) {
+            Supplier<List<String>> readinessFailures,
+            Supplier<List<String>> pluginWarnings) {
         this.config = running.get();
         this.running = running;
         this.identity = identity;
@@ -99,6 +101,7 @@ final class ServerMachine implements Machine {
         this.plugins = plugins;
         this.pluginMetrics = pluginMetrics;
         this.readinessFailures = readinessFailures;
+        this.pluginWarnings = pluginWarnings;
     }
 
     @Override
@@ -254,6 +257,11 @@ final class ServerMachine implements Machine {
     @Override
     public List<Metric> pluginMetrics() {
         return pluginMetrics.get();
+    }
+
+    @Override
+    public List<String> pluginWarnings() {
+        return pluginWarnings.get();
     }
 
     @Override

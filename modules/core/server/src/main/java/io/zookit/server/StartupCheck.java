@@ -42,6 +42,9 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         List<Problem> problems = Plugins.check(config, source, Surroundings.ofMachine("check"), plugins -> {
             List<Problem> errors = new ArrayList<>();
             joinProblems.addAll(plugins.consensus().joinProblems());
+            plugins.warnings().stream()
+                    .filter(text -> !joinProblems.contains(text))
+                    .forEach(text -> errors.add(Problem.warning(text)));
             ValidatedServer.configurationChecks(config, plugins, Additions.find())
                     .forEach(check -> attempt(errors, check));
             if (onThisMachine) {

@@ -93,6 +93,14 @@ class PluginReportsTest {
     }
 
     @Test
+    void aWarningAppearsInTheStatusOfAReadyServer() throws IOException {
+        try (ZookitServer server = start(context -> context.warningCheck(() -> Optional.of("old\nkeys")))) {
+            assertTrue(watched.readiness().good());
+            assertEquals("old?keys", status(server).text(MemberStatus.Field.PLUGIN_WARNINGS));
+        }
+    }
+
+    @Test
     void theChangeCountFollowsSessionsButNotTheirRequests() {
         try (ZookitServer server = start(context -> {})) {
             long started = watched.changeCount().orElseThrow();

@@ -13,12 +13,11 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.tls.ServerTls;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,6 +100,12 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
                 throw new BadRequestException(
                         HttpResponseStatus.BAD_REQUEST.code(), "this port requires TLS; use https");
             }
+            if (tls != null
+                    && !options.tls()
+                            .accepts(channel.remoteAddress(), tls.engine().getSession())) {
+                throw new BadRequestException(
+                        HttpResponseStatus.FORBIDDEN.code(), "the client certificate is no longer valid");
+            }
             body = new RequestBody(channel, deadline, HttpUtil.is100ContinueExpected(head));
             HttpRequest request = RequestValidator.validate(head, peer(tls), tls != null, body);
             task = () -> handle(request);
@@ -114,15 +119,11 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
 
     private PeerFacts peer(@Nullable SslHandler tls) {
         return new PeerFacts(
-                channel.remoteAddress(), channel.localAddress(), tls == null ? List.of() : certificates(tls));
-    }
-
-    private static List<X509Certificate> certificates(SslHandler tls) {
-        try {
-            return List.of((X509Certificate[]) tls.engine().getSession().getPeerCertificates());
-        } catch (SSLPeerUnverifiedException notRequired) {
-            return List.of();
-        }
+                channel.remoteAddress(),
+                channel.localAddress(),
+                tls == null
+                        ? List.of()
+                        : ServerTls.peerCertificates(tls.engine().getSession()));
     }
 
     /** Runs on a pool thread. */

@@ -2,8 +2,10 @@ package io.zookit.http;
 
 import io.zookit.spi.ServerClock;
 import io.zookit.tls.ConnectionFailures;
+import io.zookit.tls.ServerTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.ThreadFactory;
@@ -65,6 +67,7 @@ final class HttpPort implements AutoCloseable {
         ServerSocketChannel listener = ServerSocketChannel.open();
         try {
             listener.socket().bind(address, BACKLOG);
+            listener.socket().setSoTimeout(options.tls().allowsTls() ? ServerTls.REFRESH_MILLIS : 0);
             InetSocketAddress bound = new InetSocketAddress(
                     address.getAddress(), listener.socket().getLocalPort());
             HttpPort port = new HttpPort(listener, bound, options);
@@ -98,7 +101,10 @@ final class HttpPort implements AutoCloseable {
 
     private void acceptOne() {
         try {
-            serve(listener.accept());
+            options.tls().refreshIfDue();
+            serve(listener.socket().accept().getChannel());
+        } catch (SocketTimeoutException idle) {
+            // The next call checks the key files, so that the metrics of an idle port stay current.
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException | OutOfMemoryError failure) {

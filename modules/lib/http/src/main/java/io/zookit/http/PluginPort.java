@@ -2,10 +2,12 @@ package io.zookit.http;
 
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.SettingException;
+import io.zookit.tls.CertificateHealth;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -89,8 +91,8 @@ public final class PluginPort implements AutoCloseable {
         if (encryption != Encryption.NONE) {
             context.measure("outstanding_tls_handshake", () -> metric(TlsPolicy::handshakes));
             context.measure("unsuccessful_handshake", () -> metric(TlsPolicy::failedHandshakes));
-            context.measure("certificate_days_left", () -> metric(TlsPolicy::certificateDays));
-            context.measure("certificate_renewal_days_left", () -> metric(TlsPolicy::renewalDays));
+            CertificateHealth.register(
+                    context, () -> Optional.ofNullable(tlsPolicy).flatMap(TlsPolicy::health));
         }
     }
 

@@ -1,15 +1,18 @@
 package io.zookit.http;
 
 import io.zookit.spi.ServerClock;
+import io.zookit.tls.CertificateHealth;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.tls.ServerTls;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Determines whether a port accepts plaintext, TLS or both, and holds its TLS metrics. Thread-safe. */
@@ -62,7 +65,7 @@ final class TlsPolicy {
         return allowsPlaintext;
     }
 
-    /** Reloads changed key files, at most once per refresh interval. Called for each new connection, so an idle port reads no files. */
+    /** Reloads changed key files, at most once per refresh interval. */
     synchronized void refreshIfDue() {
         long nowMillis = clock.monotonicMillis();
         if (tls != null && nowMillis - refreshedMillis >= ServerTls.REFRESH_MILLIS) {
@@ -89,6 +92,18 @@ final class TlsPolicy {
         }
     }
 
+    /** Returns whether the client's certificate is still valid, and logs the reason if not. */
+    boolean accepts(InetSocketAddress client, SSLSession session) {
+        try {
+            Objects.requireNonNull(tls).verify(session);
+            return true;
+        } catch (SSLException refused) {
+            failures.report(client, reasons.apply(refused));
+            failed.increment();
+            return false;
+        }
+    }
+
     void countPlaintextConnection() {
         plaintext.increment();
     }
@@ -107,13 +122,8 @@ final class TlsPolicy {
         return plaintext.sum();
     }
 
-    /** Returns the days until the certificate is due for renewal, or NaN without TLS. */
-    double renewalDays() {
-        return tls == null ? Double.NaN : tls.renewalDays();
-    }
-
-    /** Returns the days until the certificate expires, or NaN without TLS. */
-    double certificateDays() {
-        return tls == null ? Double.NaN : tls.certificateDays();
+    /** Returns empty without TLS. */
+    Optional<CertificateHealth> health() {
+        return Optional.ofNullable(tls).map(ServerTls::health);
     }
 }

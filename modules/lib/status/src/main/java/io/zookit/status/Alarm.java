@@ -18,6 +18,9 @@ enum Alarm {
     QUORUM_CERTIFICATE_EXPIRED,
     CERTIFICATE_EXPIRED,
     CERTIFICATE_EXPIRING,
+    QUORUM_CERTIFICATE_REJECTED,
+    CERTIFICATE_PROBLEM,
+    PLUGIN_WARNING,
     PLUGIN_NOT_READY,
     SETTINGS_DIFFER,
     LINES_NOT_APPLIED,
@@ -58,6 +61,9 @@ enum Alarm {
             case QUORUM_CERTIFICATE_EXPIRED -> isBelow(report, Field.QUORUM_CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRED -> isBelow(report, Field.CERTIFICATE_SECONDS, 1);
             case CERTIFICATE_EXPIRING -> isBelow(report, Field.RENEWAL_SECONDS, 1);
+            case QUORUM_CERTIFICATE_REJECTED -> report.text(Field.QUORUM_CERTIFICATE_REJECTED) != null;
+            case CERTIFICATE_PROBLEM -> report.text(Field.CERTIFICATE_PROBLEM) != null;
+            case PLUGIN_WARNING -> report.text(Field.PLUGIN_WARNINGS) != null;
             case SETTINGS_DIFFER -> report.text(Field.DIFFERING_SETTINGS) != null;
             case LINES_NOT_APPLIED -> report.text(Field.UNAPPLIED_LINES) != null;
             case PURGE_FAILING -> report.text(Field.PURGE_FAILING) != null;

@@ -123,11 +123,11 @@ public record EnsembleStatus(
         return ids(member -> !member.draining() && (suffice ? isReliable(member) : member.inQuorum()));
     }
 
-    /** Returns whether a connected member may be unable to rejoin after an election, because its certificate has expired. */
+    /** Returns whether a connected member may be unable to rejoin after an election, because of its certificate. */
     public boolean electionLosesMember() {
         return members.stream()
                 .anyMatch(member -> member.inQuorum()
-                        ? member.report().hasExpiredQuorumCertificate()
+                        ? member.report().hasUnusableQuorumCertificate()
                         : mayShareExpiredCertificate(member));
     }
 

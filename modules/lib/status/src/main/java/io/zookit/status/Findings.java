@@ -37,7 +37,7 @@ final class Findings {
                 && !"timed_out".equals(report.text(Field.WRITE))
                 && Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L) == 0
                 && !Alarm.DISK_FULL.isRaised(report)
-                && !Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report);
+                && !report.hasUnusableQuorumCertificate();
     }
 
     /** Returns whether the leader reports that a voter cannot hold the data. */
@@ -77,13 +77,28 @@ final class Findings {
                         : "");
     }
 
+    private static Optional<String> warnings(MemberStatus report) {
+        if (!Alarm.PLUGIN_WARNING.isRaised(report)) {
+            return certificate(report);
+        }
+        String details = report.text(Field.PLUGIN_WARNINGS);
+        return Optional.of(certificate(report).orElse("has a warning from a plugin")
+                + (details == null ? "; see its log" : ": " + details));
+    }
+
     private static Optional<String> certificate(MemberStatus report) {
         Long left = report.number(Field.CERTIFICATE_SECONDS);
         if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
             return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
         }
+        if (Alarm.QUORUM_CERTIFICATE_REJECTED.isRaised(report)) {
+            return Optional.of("has a quorum certificate that other members reject");
+        }
         if (Alarm.CERTIFICATE_EXPIRED.isRaised(report)) {
             return Optional.of("has an expired certificate, so new TLS connections fail");
+        }
+        if (Alarm.CERTIFICATE_PROBLEM.isRaised(report)) {
+            return Optional.of("has a certificate problem");
         }
         if (!Alarm.CERTIFICATE_EXPIRING.isRaised(report)) {
             return Optional.empty();
@@ -149,7 +164,7 @@ final class Findings {
         if (isAtRisk(report)) {
             found.add("has a damaged file that a restart needs, and has not replaced it yet");
         }
-        certificate(report).ifPresent(found::add);
+        warnings(report).ifPresent(found::add);
         long stall = Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L);
         if (stall > 0) {
             found.add("has a transaction log that has made no progress for " + stall + " ms");

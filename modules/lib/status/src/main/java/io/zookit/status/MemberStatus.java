@@ -81,6 +81,12 @@ public final class MemberStatus {
         QUORUM_CERTIFICATE_SECONDS,
         /** The time until a certificate is due for renewal; negative after that. */
         RENEWAL_SECONDS,
+        /** Present if a certificate fails the member's self-check, or changed TLS files were not loaded. */
+        CERTIFICATE_PROBLEM,
+        /** Present if other members will reject the certificate that the member uses. */
+        QUORUM_CERTIFICATE_REJECTED,
+        /** The warnings of the plugins, which include the details of certificate alarms; absent if there are none. */
+        PLUGIN_WARNINGS,
         /** {@code completed} or {@code timed_out}: the result of a {@link WriteCheck}. Set by the collector. */
         WRITE,
         /** The raised {@linkplain Alarm alarms}, separated by commas; empty if there are none. */
@@ -179,8 +185,8 @@ public final class MemberStatus {
     }
 
     /** Returns whether the member can open no new connection to another member, as it must after an election. */
-    public boolean hasExpiredQuorumCertificate() {
-        return Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(this);
+    public boolean hasUnusableQuorumCertificate() {
+        return Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(this) || Alarm.QUORUM_CERTIFICATE_REJECTED.isRaised(this);
     }
 
     /** Returns a field about another member, or {@code null} if it is not reported. */

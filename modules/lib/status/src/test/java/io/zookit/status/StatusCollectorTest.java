@@ -143,6 +143,21 @@ class StatusCollectorTest {
     }
 
     @Test
+    void onlyARejectedCertificateInUseLowersTheFaultTolerance() throws InterruptedException {
+        healthy();
+        MemberStatus.Builder member =
+                serving(1, "follower").set(Field.CERTIFICATE_PROBLEM, true).set(Field.PLUGIN_WARNINGS, "the cause");
+        zookit("zk1:2181", member);
+        assertEquals(
+                List.of("Server 1 has a certificate problem: the cause."),
+                collect("zk1").problems());
+        assertEquals(1, collect("zk1").faultTolerance());
+        zookit("zk1:2181", member.set(Field.QUORUM_CERTIFICATE_REJECTED, true));
+        assertEquals(0, collect("zk1").faultTolerance());
+        assertTrue(collect("zk1").electionLosesMember());
+    }
+
+    @Test
     void aMemberThatCannotCompleteAWriteDoesNotCount() throws InterruptedException {
         healthy();
         EnsembleStatus status = collector.collect(

@@ -161,19 +161,18 @@ public final class ClientTls {
     }
 
     private Files read() throws StoreException {
-        return new Files(
-                keys.isPresent() ? Optional.of(StoreContent.ofKeys(keys.get())) : Optional.empty(),
-                authorities.isPresent()
-                        ? Optional.of(StoreContent.ofAuthorities(authorities.get()))
-                        : Optional.empty());
+        Optional<StoreContent> own = keys.isPresent() ? Optional.of(StoreContent.ofKeys(keys.get())) : Optional.empty();
+        Optional<StoreContent> trusted =
+                authorities.isPresent() ? Optional.of(StoreContent.ofAuthorities(authorities.get())) : Optional.empty();
+        return new Files(own, trusted, revocation.lists() ? RevocationFile.read(trusted) : RevocationFile.NONE);
     }
 
-    /** The contents of all files from one read. */
-    private record Files(Optional<StoreContent> keys, Optional<StoreContent> authorities) {
+    private record Files(Optional<StoreContent> keys, Optional<StoreContent> authorities, RevocationFile lists) {
         byte[] digest() {
             MessageDigest digest = StoreContent.newDigest();
             keys.ifPresent(content -> content.addTo(digest));
             authorities.ifPresent(content -> content.addTo(digest));
+            lists.lists().forEach(list -> digest.update(list.getSignature()));
             return digest.digest();
         }
 
@@ -184,7 +183,7 @@ public final class ClientTls {
                     : new KeyManager[0];
             KeyStore trusted = authorities.isPresent() ? Stores.authorities(authorities.get()) : null;
             try {
-                TrustManager trust = ServerContext.trustManager(trusted, revocation);
+                TrustManager trust = ServerContext.trustManager(trusted, revocation, lists);
                 SSLContext shared = ServerContext.newContext(own, trust);
                 return revocation.isEnabled() ? () -> ServerContext.newContext(own, trust) : () -> shared;
             } catch (GeneralSecurityException unusable) {

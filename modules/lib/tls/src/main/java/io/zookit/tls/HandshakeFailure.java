@@ -58,6 +58,9 @@ public final class HandshakeFailure {
             causes.add(cause);
         }
         for (Throwable cause : causes) {
+            if (cause instanceof RejectedCertificateException) {
+                return String.valueOf(cause.getMessage());
+            }
             if (cause instanceof OtherNameException name) {
                 return other + "'s certificate is for " + name.found() + ", and not for " + name.expected()
                         + "; issue a certificate with that name, or correct "
@@ -95,7 +98,8 @@ public final class HandshakeFailure {
                     + " and clientAuth";
         }
         if (all.contains("revocation status")) {
-            return "cannot determine whether " + other + "'s certificate was revoked";
+            return "cannot determine whether " + other
+                    + "'s certificate was revoked; see docs/operate/tls.md#revocation";
         }
         if (Stream.of("no subject alternative", "no name matching").anyMatch(all::contains)) {
             return other + "'s certificate does not match its host; see " + prefix + "hostnameVerification";

@@ -3,22 +3,26 @@ package io.zookit.tls;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
+import io.zookit.tls.SelfCheck.Fault;
+import io.zookit.tls.SelfCheck.NameCheck;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -44,21 +48,23 @@ public final class PeerTls {
 
     private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
 
-    private final ServerTls incoming;
-
-    /** The same object, unless a side has a store of its own. */
-    private final ServerTls outgoing;
-
+    private final PortCertificates certificates;
     private final TlsRules rules;
     private final boolean checksDialed;
     private final boolean checksDialers;
     private final boolean looksUp;
     private final Function<InetAddress, String> names;
 
-    private PeerTls(ServerTls incoming, ServerTls outgoing, Settings settings, Function<InetAddress, String> names) {
-        this.incoming = incoming;
-        this.outgoing = outgoing;
-        this.rules = incoming.rules().withoutNames();
+    /** The faults that a peer has disproved by accepting this server. Its trust store or its server lines may differ from the local ones. */
+    private final Set<Fault> disproved = ConcurrentHashMap.newKeySet();
+
+    // Guarded by this.
+    private final Set<Fault> presentSinceStartup = EnumSet.allOf(Fault.class);
+    private Optional<List<String>> checkedHosts = Optional.empty();
+
+    private PeerTls(PortCertificates certificates, Settings settings, Function<InetAddress, String> names) {
+        this.certificates = certificates;
+        this.rules = certificates.rules().withoutNames();
         this.checksDialed = settings.flag(NAMES);
         this.checksDialers = checksDialed && settings.flag(CLIENT_NAMES);
         this.looksUp = settings.flag(REVERSE);
@@ -87,97 +93,104 @@ public final class PeerTls {
      * @param names performs the reverse lookup of an address
      */
     static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> names) {
-        ServerTls incoming = ServerTls.open(settings, clock, PREFIX);
         boolean separate = Stream.of(Direction.values()).anyMatch(side -> side.hasOwnStore(settings, PREFIX));
-        return new PeerTls(
-                incoming,
-                separate ? ServerTls.open(settings, clock, PREFIX, names, Direction.OUTGOING) : incoming,
-                settings,
-                names);
+        List<Direction> directions = separate ? List.of(Direction.values()) : List.of(Direction.INCOMING);
+        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions), settings, names);
     }
 
-    /** See {@link ServerTls#certificateDays}. */
+    /** Returns the expiry dates and problems. */
+    public CertificateHealth health() {
+        return certificates.health();
+    }
+
+    /** Returns the fractional days until other members reject the certificate as expired: negative after that, NaN if unknown. */
     public double certificateDays() {
-        return Math.min(incoming.certificateDays(), outgoing.certificateDays());
+        return certificates.quorumDays();
     }
 
-    /** See {@link ServerTls#renewalDays}. */
-    public double renewalDays() {
-        return Math.min(incoming.renewalDays(), outgoing.renewalDays());
+    /** Returns whether the certificate in use has failed the last {@link #check}. */
+    public boolean isRejected() {
+        return health().rejection().isPresent();
     }
 
-    /** Reloads changed files; see {@link ServerTls#refresh}. */
-    public void refresh() {
-        sides().forEach(ServerTls::refresh);
-    }
-
-    /** Logs a warning if the certificate expires soon; see {@link ServerTls#warnIfExpiring}. */
-    public void warnIfExpiring() {
-        sides().forEach(ServerTls::warnIfExpiring);
-    }
-
-    private Stream<ServerTls> sides() {
-        return Stream.of(incoming, outgoing).distinct();
-    }
-
-    /**
-     * Returns whether one of this server's certificates matches one of the hosts. Always true if a configured supplier
-     * class provides the SSL context, because the certificates are then unknown.
-     */
-    public boolean isFor(Collection<String> hosts) {
-        return isFor(incoming, hosts);
-    }
-
-    private static boolean isFor(ServerTls side, Collection<String> hosts) {
-        List<CertificateNames> own = ownNames(side);
-        return own.isEmpty() || own.stream().anyMatch(each -> each.isForAny(hosts));
-    }
-
-    /**
-     * Predicts whether members with the same settings will reject this server's certificate because of the host names
-     * in it.
-     *
-     * @param hosts the hosts in this server's own server line
-     * @return the cause and the fixes, or empty if the certificate will be accepted
-     */
-    public Optional<String> nameMismatch(Collection<String> hosts) {
-        Optional<String> mismatch = nameMismatch(incoming, "keyStore", hosts);
-        return mismatch.isEmpty() && checksDialers ? nameMismatch(outgoing, "client.keyStore", hosts) : mismatch;
-    }
-
-    private Optional<String> nameMismatch(ServerTls side, String store, Collection<String> hosts) {
-        // Skip wildcard addresses: they do not reveal the host name that the other members use for this server.
-        List<String> specific = hosts.stream()
-                .filter(host -> !ANY_ADDRESS.matcher(host).matches())
-                .toList();
-        if (!checksDialed
-                || specific.isEmpty()
-                || isFor(side, specific)
-                || (looksUp && isFor(side, resolved(specific)))) {
-            return Optional.empty();
+    /** Reloads the changed files that pass the self-check, and then does the same as {@link #check}. */
+    public synchronized void refresh(List<String> ownHosts) {
+        if (certificates.reload(selfCheck(ownHosts), Set.of(Fault.values()))) {
+            checkedHosts = Optional.empty();
         }
-        String found = ownNames(side).stream().map(CertificateNames::toString).collect(Collectors.joining(", "));
-        return Optional.of(
-                "the certificate in " + PREFIX + store + ".location is for " + ConnectionFailures.oneLine(found)
-                        + ", but this server's line names " + String.join(", ", specific)
-                        + ", so the other members will reject it. Use a name from the certificate in the server lines, or issue"
-                        + " a certificate for " + String.join(", ", specific) + "."
-                        + (looksUp
-                                ? ""
-                                : " If the certificate has the host's address or its name in reverse DNS, you can instead set "
-                                        + PREFIX + "allowReverseDnsLookup=true on all members."));
+        check(ownHosts);
     }
 
-    private static List<CertificateNames> ownNames(ServerTls side) {
-        List<CertificateNames> own = new ArrayList<>();
-        for (X509Certificate leaf : side.current().leaves()) {
-            try {
-                own.add(CertificateNames.of(leaf));
-            } catch (CertificateParsingException unreadable) {
-                own.add(new CertificateNames(List.of()));
+    /**
+     * Predicts whether members with the same settings accept this server in both directions, and updates {@link #health}. Call periodically.
+     *
+     * @param ownHosts the hosts in this server's own server line
+     * @return the cause and the remedy, or empty if they accept it
+     */
+    public synchronized Optional<String> check(List<String> ownHosts) {
+        if (isRejected() || !checkedHosts.equals(Optional.of(ownHosts))) {
+            checkedHosts = Optional.of(ownHosts);
+            Map<Fault, String> faults = certificates.check(selfCheck(ownHosts));
+            presentSinceStartup.retainAll(faults.keySet());
+            health().setRejection(faults.entrySet().stream()
+                    .filter(fault ->
+                            !(presentSinceStartup.contains(fault.getKey()) && disproved.contains(fault.getKey())))
+                    .map(Map.Entry::getValue)
+                    .findFirst());
+        }
+        health().warnIfExpiring();
+        return health().rejection();
+    }
+
+    /**
+     * Records that a peer has responded on a connection of {@link #dialed}.
+     *
+     * @param hosts the hosts of all members. The peer accepts a certificate for any of them, even if it is not this server's
+     */
+    public void acceptedByPeer(Collection<String> hosts) {
+        if (rules.clientAuth() == ClientAuth.NEED) {
+            disproved.add(Fault.UNTRUSTED);
+            if (checksDialers && certificates.outgoing().names().stream().noneMatch(own -> own.isForAny(hosts))) {
+                disproved.add(Fault.WRONG_NAME);
             }
         }
-        return own;
+    }
+
+    private SelfCheck selfCheck(List<String> ownHosts) {
+        // A wildcard address does not reveal the host name that the other members use for this server.
+        List<String> hosts = ownHosts.stream()
+                .filter(host -> !ANY_ADDRESS.matcher(host).matches())
+                .toList();
+        NameCheck nameCheck = hosts.isEmpty()
+                ? acceptedNames()
+                : (found, direction) ->
+                        direction == Direction.INCOMING || checksDialers ? mismatch(found, hosts) : Optional.empty();
+        return new SelfCheck(
+                rules,
+                rules.clientAuth() != ClientAuth.NONE,
+                certificates.revocation().needsLists(),
+                checksDialed ? nameCheck : NameCheck.NONE);
+    }
+
+    /** Requires a name of the certificate in use, once a peer has shown that one of them is right. */
+    private NameCheck acceptedNames() {
+        List<String> own = certificates.incoming().names().stream()
+                .flatMap(each -> each.hosts().stream())
+                .toList();
+        return disproved.contains(Fault.WRONG_NAME) && !own.isEmpty() ? NameCheck.anyOf(own) : NameCheck.NONE;
+    }
+
+    private Optional<String> mismatch(CertificateNames found, List<String> hosts) {
+        if (found.isForAny(hosts) || (looksUp && found.isForAny(resolved(hosts)))) {
+            return Optional.empty();
+        }
+        return Optional.of("is for " + found + ", but this server's line names " + String.join(", ", hosts)
+                + ", so the other members will reject it. Use a name from the certificate in the server lines, or issue"
+                + " a certificate for " + String.join(", ", hosts) + "."
+                + (looksUp
+                        ? ""
+                        : " If the certificate has the host's address or its name in reverse DNS, you can instead set "
+                                + PREFIX + "allowReverseDnsLookup=true on all members."));
     }
 
     /** Returns the addresses of the hosts and their names in reverse DNS. */
@@ -203,7 +216,7 @@ public final class PeerTls {
      */
     public SSLSocket dialed(Socket socket, Collection<String> hosts) throws IOException {
         String address = socket.getInetAddress().getHostAddress();
-        Link link = new Link(outgoing.current(), socket, hosts, checksDialed);
+        Link link = new Link(certificates.outgoing(), socket, hosts, checksDialed);
         return link.agreed(link.sockets().createSocket(socket, address, socket.getPort(), true), true);
     }
 
@@ -213,8 +226,11 @@ public final class PeerTls {
      * @param begun the bytes that were already read from the socket
      */
     public SSLSocket accepted(Socket socket, byte[] begun, Collection<String> hosts) throws IOException {
-        Link link = new Link(incoming.current(), socket, hosts, checksDialers);
-        return link.agreed(link.sockets().createSocket(socket, new ByteArrayInputStream(begun), true), false);
+        Link link = new Link(certificates.incoming(), socket, hosts, checksDialers);
+        SSLSocket secure =
+                link.agreed(link.sockets().createSocket(socket, new ByteArrayInputStream(begun), true), false);
+        disproved.addAll(List.of(Fault.UNTRUSTED, Fault.WRONG_NAME));
+        return secure;
     }
 
     /** Performs the handshake of one connection, and holds the host names that are accepted for its peer. */

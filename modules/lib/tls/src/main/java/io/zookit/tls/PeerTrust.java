@@ -9,37 +9,36 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trust manager for one connection. Validates the peer's certificate chain, then its host name. */
+/** A trust manager that validates the peer's certificate chain, and then applies a further check. */
 final class PeerTrust extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager authorities;
-    private final Collection<String> names;
-    private final Supplier<List<String>> further;
-    private final boolean checksNames;
+    /** A check of a chain that is already validated. */
+    interface Check {
+        void accept(X509Certificate[] chain) throws CertificateException;
+    }
 
-    /**
-     * Creates a trust manager.
-     *
-     * @param names the accepted hosts; the certificate must match one of them
-     * @param further supplies additional accepted hosts; called only if none of the others matches
-     * @param checksNames false to accept any certificate from a trusted CA
-     */
+    private final X509ExtendedTrustManager authorities;
+    private final Check check;
+
+    PeerTrust(X509ExtendedTrustManager authorities, Check check) {
+        this.authorities = authorities;
+        this.check = check;
+    }
+
+    /** Creates a trust manager that verifies the host name; see {@link #check}. */
     PeerTrust(
             X509ExtendedTrustManager authorities,
             Collection<String> names,
             Supplier<List<String>> further,
             boolean checksNames) {
-        this.authorities = authorities;
-        this.names = names;
-        this.further = further;
-        this.checksNames = checksNames;
-    }
-
-    private void checkNames(X509Certificate[] chain) throws CertificateException {
-        check(chain[0], names, further, checksNames);
+        this(authorities, chain -> check(chain[0], names, further, checksNames));
     }
 
     /**
-     * Verifies the host name of a certificate whose chain is already validated. See the constructor for the parameters.
+     * Verifies the host name of a certificate whose chain is already validated.
+     *
+     * @param names the accepted hosts; the certificate must match one of them
+     * @param further supplies additional accepted hosts; called only if none of the others matches
+     * @param checksNames false to accept any certificate from a trusted CA
      */
     static void check(
             X509Certificate certificate, Collection<String> names, Supplier<List<String>> further, boolean checksNames)
@@ -56,40 +55,40 @@ final class PeerTrust extends X509ExtendedTrustManager {
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
         authorities.checkClientTrusted(chain, authType, socket);
-        checkNames(chain);
+        check.accept(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
         authorities.checkServerTrusted(chain, authType, socket);
-        checkNames(chain);
+        check.accept(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         authorities.checkClientTrusted(chain, authType, engine);
-        checkNames(chain);
+        check.accept(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         authorities.checkServerTrusted(chain, authType, engine);
-        checkNames(chain);
+        check.accept(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         authorities.checkClientTrusted(chain, authType);
-        checkNames(chain);
+        check.accept(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         authorities.checkServerTrusted(chain, authType);
-        checkNames(chain);
+        check.accept(chain);
     }
 
     @Override

@@ -6,16 +6,21 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Security;
 import java.security.cert.CertPathValidator;
+import java.security.cert.CertStore;
+import java.security.cert.CollectionCertStoreParameters;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXRevocationChecker;
 import java.security.cert.PKIXRevocationChecker.Option;
 import java.security.cert.X509CertSelector;
+import java.time.Instant;
+import java.util.Date;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.CertPathTrustManagerParameters;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings for certificate revocation checks. The URLs come from the certificate, and a handshake blocks until those
@@ -26,6 +31,8 @@ import javax.net.ssl.TrustManagerFactory;
  * @param online whether to check with OCSP
  */
 record Revocation(boolean lists, boolean online) {
+    static final Revocation NONE = new Revocation(false, false);
+
     private static final String LISTS = "ssl.crl";
     private static final String ONLINE = "ssl.ocsp";
 
@@ -67,19 +74,33 @@ record Revocation(boolean lists, boolean online) {
         return lists || online;
     }
 
-    /** Creates trust managers that validate peer certificates with these checks. */
-    TrustManager[] trustManagers(KeyStore authorities) throws GeneralSecurityException {
+    /** Returns whether a certificate without a current list is rejected. */
+    boolean needsLists() {
+        return lists && !online;
+    }
+
+    /**
+     * Creates a trust manager that validates peer certificates with these checks.
+     *
+     * @param file the lists to try before any download
+     * @param time when the certificates must be valid, or {@code null} for the time of each validation
+     */
+    X509ExtendedTrustManager trustManager(KeyStore authorities, RevocationFile file, @Nullable Instant time)
+            throws GeneralSecurityException {
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(authorities, new X509CertSelector());
+        parameters.setDate(time == null ? null : Date.from(time));
         parameters.setRevocationEnabled(isEnabled());
         if (isEnabled()) {
             CertPathValidator validator = CertPathValidator.getInstance("PKIX");
             PKIXRevocationChecker checker = (PKIXRevocationChecker) validator.getRevocationChecker();
             checker.setOptions(options());
             parameters.addCertPathChecker(checker);
+            parameters.addCertStore(
+                    CertStore.getInstance("Collection", new CollectionCertStoreParameters(file.lists())));
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(new CertPathTrustManagerParameters(parameters));
-        return factory.getTrustManagers();
+        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 
     private Set<Option> options() {

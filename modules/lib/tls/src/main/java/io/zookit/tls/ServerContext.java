@@ -2,12 +2,16 @@ package io.zookit.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -17,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,44 +35,83 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
     /**
      * The material loaded from the files.
      *
-     * @param certificate the server's certificate; if there are several, the one that expires first
-     * @param leaves the certificate of each key
+     * @param chains the certificate chain of each key
      * @param keys the key managers
      * @param trust the trust manager for peer certificates
      */
     record FromFiles(
-            X509Certificate certificate,
-            List<X509Certificate> leaves,
+            StoreReloader.Contents source,
+            List<List<X509Certificate>> chains,
             List<KeyManager> keys,
-            X509ExtendedTrustManager trust) {}
+            X509ExtendedTrustManager trust) {
+        List<X509Certificate> trusted() {
+            return List.of(trust.getAcceptedIssuers());
+        }
+
+        /** Returns the path of each key's certificate to a peer's trust store. */
+        List<CertificatePath> paths(FromFiles peer) {
+            return chains.stream()
+                    .map(chain -> CertificatePath.of(chain, peer.trusted()))
+                    .toList();
+        }
+
+        /** Describes a revocation list that a path needs, and that is neither in these files nor available for download. */
+        Optional<String> missingList(CertificatePath path, Instant now) {
+            return path.presented().stream()
+                    .filter(RevocationFile::isOnlySourceFor)
+                    .map(X509Certificate::getIssuerX500Principal)
+                    .filter(issuer -> !source.lists().hasCurrentList(issuer, now))
+                    .findFirst()
+                    .map(this::missingList);
+        }
+
+        String missingList(X500Principal issuer) {
+            return "there is no current certificate revocation list of " + ConnectionFailures.oneLine(issuer.getName())
+                    + ". Put one into "
+                    + source.authorities()
+                            .map(store -> RevocationFile.beside(store).toString())
+                            .orElse("a .crl file beside a trust store")
+                    + ", or turn off the crl setting.";
+        }
+    }
 
     /** Size of the session resumption cache. The JDK's default is about 20,000, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;
 
-    /**
-     * Builds a context from file contents.
-     *
-     * @param authorities the trust store for client certificates; if empty, the JDK's default CAs are trusted
-     */
-    static ServerContext of(StoreContent keys, Optional<StoreContent> authorities, Revocation revocation)
-            throws StoreException {
-        Stores.OwnKeys own = Stores.keys(keys);
-        KeyStore trusted = authorities.isPresent() ? Stores.authorities(authorities.get()) : null;
-        KeyManager[] keyManagers = keyManagers(keys, own);
+    /** Builds a context from file contents. Without a trust store, the JDK's default CAs are trusted. */
+    static ServerContext of(StoreReloader.Contents source, Revocation revocation) throws StoreException {
+        Stores.OwnKeys own = Stores.keys(source.keys());
+        KeyStore trusted = source.authorities().isPresent()
+                ? Stores.authorities(source.authorities().get())
+                : null;
         try {
-            X509ExtendedTrustManager trust = trustManager(trusted, revocation);
-            SSLContext context = newContext(keyManagers, trust);
-            SSLSessionContext sessions = context.getServerSessionContext();
-            sessions.setSessionCacheSize(SESSIONS_MAX);
-            sessions.setSessionTimeout(ServerMaterial.SESSION_SECONDS);
-            X509Certificate first = firstToEnd(own.certificates());
-            return new ServerContext(
-                    context,
-                    Optional.of(new FromFiles(first, own.certificates(), List.of(keyManagers), trust)),
-                    text(first));
+            List<List<X509Certificate>> chains = new ArrayList<>();
+            for (String alias : Collections.list(own.store().aliases())) {
+                chains.add(Stream.of(own.store().getCertificateChain(alias))
+                        .map(X509Certificate.class::cast)
+                        .toList());
+            }
+            return of(new FromFiles(
+                    source,
+                    chains,
+                    List.of(keyManagers(source.keys(), own)),
+                    trustManager(trusted, revocation, source.lists())));
         } catch (GeneralSecurityException unusable) {
-            throw unusable(keys, unusable);
+            throw unusable(source.keys(), unusable);
         }
+    }
+
+    /** Builds a context with an empty session cache. */
+    static ServerContext of(FromFiles files) {
+        SSLContext context = newContext(files.keys().toArray(new KeyManager[0]), files.trust());
+        SSLSessionContext sessions = context.getServerSessionContext();
+        sessions.setSessionCacheSize(SESSIONS_MAX);
+        sessions.setSessionTimeout(ServerMaterial.SESSION_SECONDS);
+        Expiry first = files.chains().stream()
+                .map(chain -> Expiry.of(chain.get(0)))
+                .min(Comparator.comparing(Expiry::end))
+                .orElseThrow();
+        return new ServerContext(context, Optional.of(files), first.name() + ", valid until " + first.end());
     }
 
     /** Wraps a context that a supplier class created. */
@@ -95,19 +139,16 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
      *
      * @param trusted the trusted CAs, or {@code null} for the JDK's defaults
      */
-    static X509ExtendedTrustManager trustManager(@Nullable KeyStore trusted, Revocation revocation)
-            throws GeneralSecurityException {
-        TrustManager[] managers;
-        if (trusted == null) {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            // Null selects the JDK's default trust store.
-            factory.init((KeyStore) null);
-            managers = factory.getTrustManagers();
-        } else {
-            managers = revocation.trustManagers(trusted);
+    static X509ExtendedTrustManager trustManager(
+            @Nullable KeyStore trusted, Revocation revocation, RevocationFile lists) throws GeneralSecurityException {
+        if (trusted != null) {
+            return new PeerTrust(revocation.trustManager(trusted, lists, null), lists::check);
         }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        // Null selects the JDK's default trust store.
+        factory.init((KeyStore) null);
         // The JDK's factories return exactly one trust manager, of this type.
-        return (X509ExtendedTrustManager) managers[0];
+        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 
     /**
@@ -152,36 +193,29 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
                         parameters));
     }
 
-    private static X509Certificate firstToEnd(List<X509Certificate> certificates) {
-        return certificates.stream()
-                .min(Comparator.comparing(X509Certificate::getNotAfter))
-                .orElseThrow();
-    }
-
-    /** Returns the server's certificate, or empty if a supplier class provides the context. */
-    Optional<X509Certificate> certificate() {
-        return files.map(FromFiles::certificate);
+    /** Returns the material of a context that was loaded from files. */
+    FromFiles loaded() {
+        return files.orElseThrow();
     }
 
     /** Returns the certificate of each private key; empty if a supplier class provides the context. */
     List<X509Certificate> leaves() {
-        return files.map(FromFiles::leaves).orElse(List.of());
+        return files.stream()
+                .flatMap(each -> each.chains().stream())
+                .map(chain -> chain.get(0))
+                .toList();
     }
 
-    /**
-     * Returns whether the certificate is within its validity period at the given time. True if the certificate is
-     * unknown.
-     */
-    boolean isValidAt(long wallMillis) {
-        Instant at = Instant.ofEpochMilli(wallMillis);
-        return certificate()
-                .map(own -> !at.isBefore(own.getNotBefore().toInstant())
-                        && !at.isAfter(own.getNotAfter().toInstant()))
-                .orElse(true);
-    }
-
-    private static String text(X509Certificate certificate) {
-        return "the certificate of " + certificate.getSubjectX500Principal().getName() + ", valid until "
-                + certificate.getNotAfter().toInstant();
+    /** Returns the host names in each of the {@link #leaves}. */
+    List<CertificateNames> names() {
+        List<CertificateNames> own = new ArrayList<>();
+        for (X509Certificate leaf : leaves()) {
+            try {
+                own.add(CertificateNames.of(leaf));
+            } catch (CertificateParsingException unreadable) {
+                own.add(new CertificateNames(List.of()));
+            }
+        }
+        return own;
     }
 }

@@ -16,7 +16,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 public record ServerMaterial(
         PrivateKey key, List<X509Certificate> chain, X509ExtendedTrustManager trust, SSLParameters parameters) {
-    /** The longest time for which a session may be resumed. Its certificate is not validated again, and may expire meanwhile. */
+    /** The lifetime of a session ticket. A resumed session can get a new one; see {@link ServerTls#verify}. */
     public static final int SESSION_SECONDS = 3600;
 
     /** Omits the key. */

@@ -4,24 +4,28 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
+import io.zookit.tls.SelfCheck.Fault;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.KeyManagementException;
-import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Server-side TLS for one port, configured from a plugin's settings. After changed files are reloaded, new connections
@@ -31,66 +35,36 @@ public final class ServerTls {
     /** The recommended interval between calls of {@link #refresh}. */
     public static final int REFRESH_MILLIS = 5_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
-    private static final double MILLIS_PER_DAY = 86_400_000;
-
     static final String REVERSE_DNS = "ssl.allowReverseDnsLookup";
-    private static final String SCHEME = "ssl.authProvider";
+    static final String SCHEME = "ssl.authProvider";
 
-    /** Empty if a configured supplier class provides the SSL context, which is then never reloaded. */
-    private final Optional<Files> files;
-
+    private final PortCertificates certificates;
     private final TlsRules rules;
     /** Returns the reverse DNS name of a client; empty if certificates are not matched against such names. */
     private final Optional<Function<InetAddress, String>> reverseDns;
 
-    private final ServerClock clock;
-    private final AtomicLong version = new AtomicLong();
-    private volatile ServerContext current;
+    /** The faults for which changed files are not loaded. */
+    private final Set<Fault> refused;
 
-    // This field and all following ones are guarded by this.
-    private final ExpiryWarning expiry = new ExpiryWarning();
-    private byte[] seen = {};
-    /**
-     * Digest of the files that were unusable at the previous check. An error is logged only if the files are unchanged
-     * at the next check, because related files are often updated one after another.
-     */
-    private byte[] doubted = {};
-
-    private boolean reloadFailureLogged;
+    private final SelfCheck selfCheck;
+    private final AtomicBoolean hasExpiredSession = new AtomicBoolean();
+    private volatile boolean hasDownloadedList;
+    private volatile Optional<String> missingList = Optional.empty();
 
     private ServerTls(
-            Files files, TlsRules rules, Optional<Function<InetAddress, String>> reverseDns, ServerClock clock)
-            throws StoreException {
-        this.reverseDns = reverseDns;
-        this.files = Optional.of(files);
-        this.rules = rules;
-        this.clock = clock;
-        Contents now = files.read();
-        this.seen = now.digest();
-        this.doubted = seen;
-        this.current = usable(now.context(files.revocation()), files.keys(), rules);
-    }
-
-    /** Rejects DSA keys, the default of older keytool versions, unless a DSA cipher suite is enabled. */
-    private static ServerContext usable(ServerContext context, StoreSettings keys, TlsRules rules)
-            throws StoreException {
-        boolean onlyDsa = context.leaves().stream()
-                .allMatch(leaf -> leaf.getPublicKey().getAlgorithm().equals("DSA"));
-        if (onlyDsa && rules.cipherSuites().stream().noneMatch(suite -> suite.contains("_DSS_"))) {
-            throw keys.wrongLocation(
-                    keys.location()
-                            + " has a DSA key, which no enabled cipher suite can use. Issue a certificate for an RSA or EC key.");
-        }
-        return context;
-    }
-
-    private ServerTls(ServerContext supplied, TlsRules rules, ServerClock clock) {
-        this.files = Optional.empty();
-        this.reverseDns = Optional.empty();
-        this.rules = rules;
-        this.clock = clock;
-        this.current = supplied;
+            Settings settings,
+            ServerClock clock,
+            String prefix,
+            Function<InetAddress, String> names,
+            SharedStores shared) {
+        this.certificates = PortCertificates.open(settings, clock, prefix, List.of(Direction.INCOMING));
+        this.rules = certificates.rules();
+        this.reverseDns = certificates.hasFiles() && rules.clientNames() && settings.flag(REVERSE_DNS)
+                ? Optional.of(names)
+                : Optional.empty();
+        this.refused = shared.refused();
+        this.selfCheck = shared.selfCheck(rules);
+        check(true);
     }
 
     /**
@@ -121,6 +95,12 @@ public final class ServerTls {
         return open(settings, clock, "ssl.");
     }
 
+    /** Like {@link #open(Settings, ServerClock)}, for a plugin that also declares {@link SharedStores#settings}. */
+    public static ServerTls openBesideQuorum(Settings settings, ServerClock clock) {
+        return new ServerTls(
+                settings, clock, TlsKeys.PREFIX, InetAddress::getCanonicalHostName, SharedStores.read(settings));
+    }
+
     /**
      * Reads the settings and loads the files.
      *
@@ -135,49 +115,7 @@ public final class ServerTls {
 
     /** Reads the settings and loads the files, with a custom function for reverse DNS lookups. */
     static ServerTls open(Settings settings, ServerClock clock, String prefix, Function<InetAddress, String> names) {
-        return open(settings, clock, prefix, names, Direction.INCOMING);
-    }
-
-    /** Reads the settings and loads the files for one side of the connections. */
-    static ServerTls open(
-            Settings settings,
-            ServerClock clock,
-            String prefix,
-            Function<InetAddress, String> names,
-            Direction direction) {
-        if (!settings.text(SCHEME).orElse("").equals("x509")) {
-            throw settings.invalid(
-                    SCHEME,
-                    "expected x509. Authentication classes are not loaded; see docs/extend/writing-an-auth-plugin.md");
-        }
-        TlsRules rules = TlsRules.read(settings, prefix, supported());
-        Optional<ServerContext> supplied = SuppliedContext.read(settings);
-        if (supplied.isPresent()) {
-            ServerTls tls = new ServerTls(supplied.get(), rules, clock);
-            LOG.info("TLS with {}; protocols: {}", supplied.get().text(), String.join(" and ", rules.protocols()));
-            return tls;
-        }
-        StoreSettings keys = direction
-                .keys(settings, prefix)
-                .orElseThrow(() -> settings.invalid(
-                        Direction.KEYS + ".location",
-                        "required for a TLS port. Set " + prefix
-                                + "keyStore.location=<file with the server's key and certificate>"));
-        Optional<StoreSettings> authorities = direction.authorities(settings, prefix);
-        Revocation revocation = Revocation.read(settings, prefix, authorities.isPresent());
-        try {
-            ServerTls tls = new ServerTls(
-                    new Files(keys, authorities, revocation),
-                    rules,
-                    rules.clientNames() && settings.flag(REVERSE_DNS) ? Optional.of(names) : Optional.empty(),
-                    clock);
-            tls.logAtStartup(prefix, authorities.isPresent());
-            return tls;
-        } catch (StoreException unusable) {
-            SettingException refusal = settings.invalid(unusable.setting(), unusable.text());
-            refusal.initCause(unusable);
-            throw refusal;
-        }
+        return new ServerTls(settings, clock, prefix, names, SharedStores.NONE);
     }
 
     /** Returns the protocols and cipher suites that this Java runtime supports. */
@@ -192,60 +130,25 @@ public final class ServerTls {
         }
     }
 
-    private void logAtStartup(String prefix, boolean hasAuthorities) {
-        LOG.info(
-                "TLS with {}; protocols: {}, client certificates: {}",
-                current.text(),
-                String.join(" and ", rules.protocols()),
-                rules.clientAuth().name().toLowerCase(Locale.ROOT));
-        if (!hasAuthorities && rules.clientAuth() != ClientAuth.NONE) {
-            LOG.warn(
-                    "{}trustStore.location is not set: client certificates from any CA that Java trusts are accepted."
-                            + " Set that property to a file that contains your CA certificate, or set {}clientAuth=none",
-                    prefix,
-                    prefix);
-        }
-        warnIfExpiring();
-    }
-
-    /**
-     * Logs a warning if the certificate expires soon. Call periodically, unless {@link #refresh}, which includes this
-     * check, is called periodically.
-     */
-    public synchronized void warnIfExpiring() {
-        current.certificate()
-                .flatMap(own -> expiry.at(clock.wallMillis(), own))
-                .ifPresent(warning -> LOG.warn("{}", warning));
-    }
-
-    /** Returns the protocol, cipher suite and client authentication settings. */
-    TlsRules rules() {
-        return rules;
-    }
-
-    /** Returns the context for new connections. */
-    ServerContext current() {
-        return current;
-    }
-
     /** Returns whether a handshake may block on remote servers, for a revocation check or a reverse DNS lookup. */
     public boolean mayBlockOnRemoteServers() {
         return reverseDns.isPresent() || checksRevocation();
     }
 
     private boolean checksRevocation() {
-        return files.isPresent() && files.get().revocation().isEnabled();
+        return certificates.revocation().isEnabled();
     }
 
-    /** Returns a number that increases whenever the files are reloaded. */
+    /** Returns a number that increases whenever earlier sessions must no longer be resumed, as after a reload. */
     public long version() {
-        return version.get();
+        return certificates.version();
     }
 
     /** Returns the current material for another TLS implementation, or empty if the key or the settings need the JDK's. */
     public Optional<ServerMaterial> material() {
         SSLParameters parameters = new SSLParameters();
         rules.applyTo(parameters);
+        ServerContext current = certificates.incoming();
         List<String> permitted = List.of(current.context().createSSLEngine().getEnabledProtocols());
         return (rules.isPortable(permitted) && !checksRevocation()) ? current.material(parameters) : Optional.empty();
     }
@@ -257,6 +160,7 @@ public final class ServerTls {
      */
     public SSLEngine engine(InetSocketAddress client) {
         InetAddress address = client.getAddress();
+        ServerContext current = certificates.incoming();
         SSLContext context = reverseDns
                 .map(names -> current.forOneLink(trust -> new PeerTrust(
                         trust, List.of(address.getHostAddress()), () -> List.of(names.apply(address)), true)))
@@ -269,92 +173,107 @@ public final class ServerTls {
         return engine;
     }
 
-    /** Returns the fractional days until the certificate expires: negative if it has expired, NaN if it is unknown. */
-    public double certificateDays() {
-        return current.certificate()
-                .map(own -> (own.getNotAfter().toInstant().toEpochMilli() - clock.wallMillis()) / MILLIS_PER_DAY)
-                .orElse(Double.NaN);
-    }
-
-    /** Returns the fractional days until the warnings about the expiry start: negative after that, NaN if unknown. */
-    public double renewalDays() {
-        return current.certificate()
-                .map(own -> (ExpiryWarning.renewalDue(own).toEpochMilli() - clock.wallMillis()) / MILLIS_PER_DAY)
-                .orElse(Double.NaN);
-    }
-
     /**
-     * Reloads the files if they have changed and are usable, and warns of an expiring certificate. Performs file I/O.
-     * Call periodically.
+     * Checks the client's certificate after a handshake, because a resumed one skips the validation. Does not block.
+     *
+     * @throws SSLException if a certificate has expired or is in the revocation file; the caller must close the connection
      */
-    public synchronized void refresh() {
-        if (files.isPresent()) {
-            refresh(files.get());
+    public void verify(SSLSession session) throws SSLException {
+        List<X509Certificate> chain = peerCertificates(session);
+        if (chain.isEmpty() || !certificates.hasFiles()) {
+            return;
         }
-        warnIfExpiring();
+        Instant now = health().now();
+        // Building the path costs more, and matters only if some certificate is out of date.
+        Optional<String> outOfDate = CertificatePath.outOfDate(chain, now)
+                .flatMap(any -> CertificatePath.outOfDate(
+                        CertificatePath.of(
+                                        chain, certificates.incoming().loaded().trusted())
+                                .presented(),
+                        now));
+        if (outOfDate.isPresent()) {
+            hasExpiredSession.set(true);
+        }
+        Optional<String> problem = outOfDate.or(() -> revoked(chain));
+        if (problem.isPresent()) {
+            throw new SSLException(new RejectedCertificateException(problem.get()));
+        }
+        if (missingList.isPresent() && !RevocationFile.isOnlySourceFor(chain.get(0))) {
+            hasDownloadedList = true;
+        }
     }
 
-    private void refresh(Files from) {
-        byte[] digest = {};
+    /** Returns the peer's chain, which is empty if none was requested, or an optional one was not sent. */
+    public static List<X509Certificate> peerCertificates(SSLSession session) {
         try {
-            Contents now = from.read();
-            digest = now.digest();
-            if (!Arrays.equals(digest, seen)) {
-                take(usable(now.context(from.revocation()), from.keys(), rules), from.keys());
-                seen = digest;
-            }
-            doubted = seen;
-            reloadFailureLogged = false;
-        } catch (StoreException unusable) {
-            keepOld(digest, unusable);
+            return Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (SSLPeerUnverifiedException none) {
+            return List.of();
         }
     }
 
-    private void take(ServerContext next, StoreSettings keys) throws StoreException {
-        long now = clock.wallMillis();
-        if (!next.isValidAt(now) && current.isValidAt(now)) {
-            throw keys.wrongLocation(
-                    next.text() + ", is not valid now. Put a valid certificate into " + keys.location() + ".");
-        }
-        current = next;
-        version.incrementAndGet();
-        expiry.begin();
-        LOG.info("Reloaded the TLS files; new connections use {}", next.text());
+    /** Describes the first certificate of a chain that is in the revocation file. */
+    public Optional<String> revoked(List<X509Certificate> chain) {
+        return certificates.incoming().files().flatMap(files -> files.source()
+                .lists()
+                .revoked(chain));
     }
 
-    private void keepOld(byte[] digest, StoreException unusable) {
-        boolean again = Arrays.equals(digest, doubted);
-        if (again && !reloadFailureLogged) {
-            reloadFailureLogged = true;
-            LOG.error("Cannot load the changed TLS files; still using {}: {}", current.text(), unusable.text());
-        } else if (!again) {
-            reloadFailureLogged = false;
-        }
-        doubted = digest;
+    /** Returns whether all clients are rejected for lack of a current revocation list. */
+    public boolean rejectsAllClients() {
+        return missingList.isPresent() && rules.clientAuth() == ClientAuth.NEED;
     }
 
-    /** The file locations and the revocation settings. */
-    private record Files(StoreSettings keys, Optional<StoreSettings> authorities, Revocation revocation) {
-        Contents read() throws StoreException {
-            return new Contents(
-                    StoreContent.ofKeys(keys),
-                    authorities.isPresent()
-                            ? Optional.of(StoreContent.ofAuthorities(authorities.get()))
-                            : Optional.empty());
-        }
+    /** Returns the expiry dates and problems. */
+    public CertificateHealth health() {
+        return certificates.health();
     }
 
-    /** The contents of all files from one read. */
-    private record Contents(StoreContent keys, Optional<StoreContent> authorities) {
-        byte[] digest() {
-            MessageDigest digest = StoreContent.newDigest();
-            keys.addTo(digest);
-            authorities.ifPresent(content -> content.addTo(digest));
-            return digest.digest();
-        }
+    /** Reloads the changed files that pass the self-check, and updates {@link #health}. Performs file I/O. Call periodically. */
+    public synchronized void refresh() {
+        check(certificates.reload(selfCheck, refused));
+    }
 
-        ServerContext context(Revocation revocation) throws StoreException {
-            return ServerContext.of(keys, authorities, revocation);
+    /** Like {@link #refresh}, for a port that does not reload its files. */
+    public synchronized void recheck() {
+        check(false);
+    }
+
+    private void check(boolean changed) {
+        // Otherwise, a client that has a new certificate could keep resuming the session of its old one.
+        if (hasExpiredSession.getAndSet(false)) {
+            certificates.invalidateSessions();
         }
+        missingList = findMissingList();
+        if (changed || missingList.isPresent() || health().rejection().isPresent()) {
+            health().setRejection(
+                            Optional.ofNullable(certificates.check(selfCheck).get(Fault.INVALID))
+                                    .or(() -> missingList));
+        }
+        health().warnIfExpiring();
+    }
+
+    /** The clients' certificates are unknown. Until one shows otherwise, they are assumed to need the same lists as the server's own. */
+    private Optional<String> findMissingList() {
+        if (!certificates.revocation().needsLists() || rules.clientAuth() == ClientAuth.NONE || hasDownloadedList) {
+            return Optional.empty();
+        }
+        ServerContext.FromFiles files = certificates.incoming().loaded();
+        RevocationFile lists = files.source().lists();
+        Instant now = health().now();
+        List<CertificatePath> own = files.paths(files).stream()
+                .filter(path -> !path.anchors().isEmpty())
+                .toList();
+        List<X500Principal> others = files.trusted().stream()
+                .filter(ca -> own.stream().noneMatch(path -> path.anchors().contains(ca)))
+                .map(X509Certificate::getSubjectX500Principal)
+                .filter(ca -> lists.expiry(ca).isPresent())
+                .toList();
+        if (others.stream().anyMatch(ca -> lists.hasCurrentList(ca, now))) {
+            return Optional.empty();
+        }
+        return own.isEmpty() ? others.stream().findFirst().map(files::missingList) : files.missingList(own.get(0), now);
     }
 }

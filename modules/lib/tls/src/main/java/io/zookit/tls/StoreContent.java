@@ -36,7 +36,7 @@ record StoreContent(
                 || PemText.of(content.bytes).privateKey().isPresent()) {
             return content;
         }
-        Path beside = settings.keyLocation().orElse(beside(content.file));
+        Path beside = settings.keyLocation().orElse(beside(content.file, ".key"));
         if (!Files.exists(beside)) {
             throw settings.wrongLocation(content.file + " has no private key, and there is no file " + beside
                     + ". Put the key into one of them.");
@@ -73,16 +73,17 @@ record StoreContent(
 
     /** Returns the file that holds the private key. */
     Path keyFile() {
-        return key.isPresent() ? settings.keyLocation().orElse(beside(file)) : file;
+        return key.isPresent() ? settings.keyLocation().orElse(beside(file, ".key")) : file;
     }
 
-    private static Path beside(Path certificates) {
+    /** Returns the file with the same name and another extension. */
+    static Path beside(Path certificates, String extension) {
         String name = String.valueOf(certificates.getFileName());
         int dot = name.lastIndexOf('.');
-        return certificates.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + ".key");
+        return certificates.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + extension);
     }
 
-    private static byte[] bytesOf(Path file, StoreSettings settings) throws StoreException {
+    static byte[] bytesOf(Path file, StoreSettings settings) throws StoreException {
         try {
             return Files.readAllBytes(file);
         } catch (IOException unreadable) {

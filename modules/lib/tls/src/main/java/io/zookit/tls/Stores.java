@@ -126,14 +126,18 @@ final class Stores {
                                 content.file() + " has no CA certificate. Use the file with the CA's certificate."
                                         + " A JKS or PKCS12 store needs an entry that was added with keytool -importcert.");
             }
-            KeyStore store = empty();
-            for (Certificate certificate : certificates) {
-                store.setCertificateEntry("authority-" + store.size(), certificate);
-            }
-            return store;
+            return trustStore(certificates);
         } catch (KeyStoreException impossible) {
             throw new IllegalStateException("the key store is not loaded", impossible);
         }
+    }
+
+    static KeyStore trustStore(List<? extends Certificate> certificates) throws KeyStoreException {
+        KeyStore store = empty();
+        for (Certificate certificate : certificates) {
+            store.setCertificateEntry("authority-" + store.size(), certificate);
+        }
+        return store;
     }
 
     /**

@@ -9,10 +9,21 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.Signature;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Date;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V2TBSCertListGenerator;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** Certificates made for a test, in files as people have them. */
 final class KeyFiles {
@@ -55,6 +66,26 @@ final class KeyFiles {
     static String pem(String label, byte[] content) {
         return "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END "
                 + label + "-----\n";
+    }
+
+    /** Returns a CRL in PEM format. */
+    static String revocationList(X509Bundle authority, Instant nextUpdate, X509Bundle... revoked) throws Exception {
+        AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
+        Time issued = new Time(Date.from(Instant.now().minus(Duration.ofDays(2))));
+        V2TBSCertListGenerator list = new V2TBSCertListGenerator();
+        list.setSignature(algorithm);
+        list.setIssuer(X500Name.getInstance(
+                authority.getCertificate().getSubjectX500Principal().getEncoded()));
+        list.setThisUpdate(issued);
+        list.setNextUpdate(new Time(Date.from(nextUpdate)));
+        for (X509Bundle each : revoked) {
+            list.addCRLEntry(new ASN1Integer(each.getCertificate().getSerialNumber()), issued, 0);
+        }
+        Signature signer = Signature.getInstance("SHA256withECDSA");
+        signer.initSign(authority.getKeyPair().getPrivate());
+        signer.update(list.generateTBSCertList().getEncoded());
+        ASN1Encodable[] parts = {list.generateTBSCertList(), algorithm, new DERBitString(signer.sign())};
+        return pem("X509 CRL", new DERSequence(parts).getEncoded());
     }
 
     /** The three files of a Kubernetes Secret. */

@@ -111,7 +111,6 @@ class PeerTlsTest {
                 stranger.contains("dialer: server 2 rejected this server's certificate")
                         || stranger.contains("dialer: server 2 ended the handshake"),
                 stranger);
-        assertTrue(one.isFor(List.of("zk1")) && !one.isFor(List.of("zk2")));
     }
 
     @Test
@@ -146,21 +145,19 @@ class PeerTlsTest {
     @Test
     void aShortNameInTheServerLineIsReportedWithTheFixes() throws Exception {
         X509Bundle full = named("zk1.example.org");
-        String mismatch = member(full).nameMismatch(List.of("zk1")).orElseThrow();
+        String mismatch = member(full).check(List.of("zk1")).orElseThrow();
         assertTrue(mismatch.contains("is for zk1.example.org, but this server's line names zk1,"), mismatch);
         assertTrue(mismatch.contains("ssl.quorum.allowReverseDnsLookup=true"), mismatch);
         for (String host : List.of("ZK1.example.org", "0.0.0.0", "::")) {
-            assertEquals(Optional.empty(), member(full).nameMismatch(List.of(host)), host);
+            assertEquals(Optional.empty(), member(full).check(List.of(host)), host);
         }
         assertEquals(
-                Optional.empty(), member(full, "hostnameVerification", "false").nameMismatch(List.of("zk1")));
+                Optional.empty(), member(full, "hostnameVerification", "false").check(List.of("zk1")));
         List<String> address = List.of("127.0.0.1");
         assertEquals(
                 Optional.empty(),
-                member(named("looked.up"), "allowReverseDnsLookup", "true").nameMismatch(address));
-        assertTrue(member(full, "allowReverseDnsLookup", "true")
-                .nameMismatch(address)
-                .isPresent());
+                member(named("looked.up"), "allowReverseDnsLookup", "true").check(address));
+        assertTrue(member(full, "allowReverseDnsLookup", "true").check(address).isPresent());
     }
 
     @Test
@@ -220,6 +217,9 @@ class PeerTlsTest {
 
         assertEquals("welcome", exchange(member(named("zk1"), stores), "zk2", listener, "zk1"));
         assertFalse(exchange(member(named("zk1")), "zk2", listener, "zk1").startsWith("welcome"));
-        assertTrue(listener.nameMismatch(List.of("zk2")).orElseThrow().contains("client.keyStore.location is for zk1"));
+        assertTrue(member(named("zk2"), stores)
+                .check(List.of("zk2"))
+                .orElseThrow()
+                .contains(outgoing.resolve("tls.crt") + " is for zk1"));
     }
 }

@@ -28,7 +28,7 @@ class SuppliedContextTest {
                 List.of(own.getCertificate()),
                 Handshake.run(Handshake.client(OperatorContext.AUTHORITY, own), server.engine(KeyFiles.ANYWHERE)));
         server.refresh();
-        assertTrue(Double.isNaN(server.certificateDays()));
+        assertTrue(server.health().expiring().isEmpty());
     }
 
     @Test

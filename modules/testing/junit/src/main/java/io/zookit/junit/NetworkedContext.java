@@ -56,6 +56,11 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     }
 
     @Override
+    public void warningCheck(Supplier<Optional<String>> check) {
+        context.warningCheck(check);
+    }
+
+    @Override
     public List<String> storageCodecs() {
         return context.storageCodecs();
     }

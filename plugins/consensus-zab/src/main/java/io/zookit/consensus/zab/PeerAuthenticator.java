@@ -2,6 +2,7 @@ package io.zookit.consensus.zab;
 
 import io.zookit.sasl.SaslFailure;
 import io.zookit.spi.PluginContext;
+import io.zookit.tls.CertificateHealth;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.tls.HandshakeFailure;
 import io.zookit.tls.PeerTls;
@@ -18,16 +19,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.security.sasl.SaslException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies TLS and SASL to all connections between servers, turning a socket into a {@link PeerStream}. The handshakes
  * block, so they must run on threads that may wait for the peer. Thread-safe.
  */
 final class PeerAuthenticator {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerAuthenticator.class);
-
     /** The first byte of a TLS handshake. No plaintext first message between servers starts with it. */
     private static final int HANDSHAKE = 22;
 
@@ -64,10 +61,10 @@ final class PeerAuthenticator {
         PeerAuthSettings settings = PeerAuthSettings.read(context.settings());
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
         if (tls != null) {
-            context.measure("certificate_days_left", tls::certificateDays);
-            context.measure("certificate_renewal_days_left", tls::renewalDays);
+            CertificateHealth.register(context, () -> Optional.of(tls.health()));
             if (settings.dialsByTls()) {
                 context.measure("quorum_certificate_days_left", tls::certificateDays);
+                context.measure("quorum_certificate_rejected", () -> tls.isRejected() ? 1 : 0);
             }
         }
         return new PeerAuthenticator(
@@ -80,28 +77,26 @@ final class PeerAuthenticator {
     }
 
     /** Returns why other members will reject this server's certificate; empty if they will accept it. */
-    Optional<String> nameMismatch() {
-        return tls == null || peerAddresses.self() == null
-                ? Optional.empty()
-                : tls.nameMismatch(peerAddresses.ownHosts());
+    Optional<String> certificateProblem() {
+        return tls == null ? Optional.empty() : tls.check(peerAddresses.ownHosts());
     }
 
     /** Starts monitoring the key and certificate files. */
     void start(PeerThreads threads) {
         PeerTls files = tls;
         if (files != null) {
-            nameMismatch().ifPresent(warning -> LOG.warn("{}", warning));
             threads.start("key-files", () -> watch(files));
         }
     }
 
     private void watch(PeerTls files) {
+        files.check(peerAddresses.ownHosts());
         try {
             while (!closed.await(ServerTls.REFRESH_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (settings.takesChanges()) {
-                    files.refresh();
+                    files.refresh(peerAddresses.ownHosts());
                 } else {
-                    files.warnIfExpiring();
+                    files.check(peerAddresses.ownHosts());
                 }
             }
         } catch (InterruptedException e) {
@@ -255,6 +250,9 @@ final class PeerAuthenticator {
         public int read(byte[] bytes, int offset, int length) throws IOException {
             try {
                 int count = super.read(bytes, offset, length);
+                if (!accepted && count > 0 && tls != null) {
+                    tls.acceptedByPeer(peerAddresses.hosts());
+                }
                 accepted = true;
                 return count;
             } catch (SSLException refused) {

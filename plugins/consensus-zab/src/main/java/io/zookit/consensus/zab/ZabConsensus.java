@@ -84,7 +84,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
 
     @Override
     public List<String> joinProblems() {
-        return authenticator.nameMismatch().stream().toList();
+        return authenticator.certificateProblem().stream().toList();
     }
 
     private void listen(Consumer<String> failed) {

@@ -9,15 +9,12 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.tls.ServerTls;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,19 +87,8 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
                 || (event instanceof SslCloseCompletionEvent end && end.isSuccess())) {
             connection.inputEnded();
         } else if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            connection.identified(certificates(
+            connection.identified(ServerTls.peerCertificates(
                     context.pipeline().get(SslHandler.class).engine().getSession()));
-        }
-    }
-
-    private static List<X509Certificate> certificates(SSLSession session) {
-        try {
-            return Stream.of(session.getPeerCertificates())
-                    .map(X509Certificate.class::cast)
-                    .toList();
-        } catch (SSLPeerUnverifiedException none) {
-            // No client certificate was requested, or it was optional.
-            return List.of();
         }
     }
 

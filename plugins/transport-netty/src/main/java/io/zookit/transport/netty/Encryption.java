@@ -30,6 +30,9 @@ final class Encryption {
     private final LongAdder rejected = new LongAdder();
     private final HandshakePool pool;
 
+    // Guarded by this.
+    private long versionBeforeLastCheck;
+
     /**
      * Creates the shared state.
      *
@@ -95,14 +98,8 @@ final class Encryption {
         return rejected.sum();
     }
 
-    /** Returns the number of days until the server certificate is due for renewal. */
-    double renewalDays() {
-        return tls.renewalDays();
-    }
-
-    /** Returns the number of days until the server certificate expires. */
-    double certificateDays() {
-        return tls.certificateDays();
+    ServerTls tls() {
+        return tls;
     }
 
     HandshakePool pool() {
@@ -114,10 +111,11 @@ final class Encryption {
      * the check is skipped until the next period.
      *
      * @param takesChanges whether to reload changed files
+     * @param afterReload runs after a reload, and again at the next check, for the handshakes that were ending during the reload
      */
-    void checkFiles(boolean takesChanges) {
+    void checkFiles(boolean takesChanges, Runnable afterReload) {
         try {
-            pool.execute(takesChanges ? tls::refresh : tls::warnIfExpiring);
+            pool.execute(takesChanges ? () -> reload(afterReload) : tls::recheck);
         } catch (OutOfMemoryError noThread) {
             LOG.warn(
                     "Skipping this check of the TLS files for changes: cannot start a thread: {}",
@@ -125,6 +123,15 @@ final class Encryption {
         } catch (RejectedExecutionException ending) {
             LOG.debug("Stopped checking the TLS files: the transport is closed");
         }
+    }
+
+    private synchronized void reload(Runnable afterReload) {
+        long before = tls.version();
+        tls.refresh();
+        if (tls.version() != versionBeforeLastCheck) {
+            afterReload.run();
+        }
+        versionBeforeLastCheck = before;
     }
 
     /** Stops the threads and waits a bounded time for each. */

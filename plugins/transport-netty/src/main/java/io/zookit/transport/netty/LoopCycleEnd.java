@@ -3,13 +3,16 @@ package io.zookit.transport.netty;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.SingleThreadEventLoop;
 import io.zookit.spi.transport.ConnectionHandler;
+import io.zookit.spi.transport.PeerFacts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -191,6 +194,16 @@ final class LoopCycleEnd implements Runnable, Executor {
             connection.closeNow();
         }
         notifyIfEmpty();
+    }
+
+    /** Aborts each connection for whose peer the function returns a reason. */
+    void abortIf(Function<PeerFacts, Optional<String>> reasons) {
+        for (NettyConnection connection : List.copyOf(open)) {
+            reasons.apply(connection.peer()).ifPresent(reason -> {
+                LOG.info("Closing the connection from {}: {}", connection.peer().remoteAddress(), reason);
+                connection.abort();
+            });
+        }
     }
 
     private void notifyIfEmpty() {

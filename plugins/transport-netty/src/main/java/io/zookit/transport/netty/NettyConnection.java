@@ -330,6 +330,9 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (inputEnded && !held()) {
             closing = true;
         }
+        if (tls != null && tls.hasDeferredInput() && (closing || (!held() && outgoing.pendingBytes() == 0))) {
+            tls.resumeInput(round);
+        }
         if (closing) {
             finish();
         } else {
@@ -358,7 +361,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             touch();
             return;
         }
-        if (tls != null && !tls.isWriting() && outgoing.pendingBytes() > 0) {
+        if (tls != null && !tls.isWriting() && (outgoing.pendingBytes() > 0 || tls.hasDeferredInput())) {
             touch();
         }
         if (slowReader && outgoing.copiedBytes() <= settings.writeLowBytes()) {

@@ -4,6 +4,7 @@ import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.tls.ServerTls;
+import io.zookit.tls.SharedStores;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -72,8 +73,9 @@ record NettySettings(
             Setting.standard(OpenSslEngines.SETTING, OpenSslEngines.SETTING),
             Setting.standard(FIRST_BYTE, FIRST_BYTE));
 
-    static final List<Setting> DECLARED =
-            Stream.of(OWN, ServerTls.settings("ssl.")).flatMap(List::stream).toList();
+    static final List<Setting> DECLARED = Stream.of(OWN, ServerTls.settings("ssl."), SharedStores.settings())
+            .flatMap(List::stream)
+            .toList();
 
     /** The I/O multiplexing mechanism of the event loops. */
     enum Polling {

@@ -15,6 +15,7 @@ import io.zookit.tls.ServerTls;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -52,7 +53,7 @@ final class NettyTransport implements Transport {
     /** Volatile because metrics read it without the lock. */
     private volatile @Nullable Encryption encryption;
 
-    private @Nullable ListeningPort port;
+    private volatile @Nullable ListeningPort port;
     private @Nullable ListeningPort securePort;
     private boolean watched;
     private boolean closed;
@@ -74,6 +75,19 @@ final class NettyTransport implements Transport {
     double tlsMetric(ToDoubleFunction<Encryption> number) {
         Encryption shared = encryption;
         return shared == null ? Double.NaN : number.applyAsDouble(shared);
+    }
+
+    /** Returns empty if TLS is not initialized. Thread-safe. */
+    Optional<ServerTls> tls() {
+        return Optional.ofNullable(encryption).map(Encryption::tls);
+    }
+
+    /** Returns why no client can connect. Thread-safe. */
+    Optional<String> readinessFailure() {
+        return port == null && tls().filter(ServerTls::rejectsAllClients).isPresent()
+                ? Optional.of(
+                        "ssl.crl=true rejects all clients, because there is no current certificate revocation list; see the log")
+                : Optional.empty();
     }
 
     @Override
@@ -153,11 +167,15 @@ final class NettyTransport implements Transport {
             watched = true;
             var unused = on.first()
                     .scheduleAtFixedRate(
-                            () -> of.checkFiles(settings.certReload()),
+                            () -> of.checkFiles(settings.certReload(), () -> closeRevoked(of.tls())),
                             ServerTls.REFRESH_MILLIS,
                             ServerTls.REFRESH_MILLIS,
                             TimeUnit.MILLISECONDS);
         }
+    }
+
+    private void closeRevoked(ServerTls tls) {
+        rounds.values().forEach(round -> round.execute(() -> round.abortIf(peer -> tls.revoked(peer.certificates()))));
     }
 
     @Override

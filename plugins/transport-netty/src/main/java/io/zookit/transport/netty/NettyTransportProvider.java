@@ -5,6 +5,7 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.spi.transport.TransportProvider;
+import io.zookit.tls.CertificateHealth;
 import io.zookit.tls.ServerTls;
 import java.util.List;
 
@@ -37,7 +38,7 @@ public final class NettyTransportProvider implements TransportProvider {
                 context.threads("transport"),
                 context.threads("tls-outbound"),
                 () -> new Encryption(
-                        ServerTls.open(context.settings(), context.clock()),
+                        ServerTls.openBesideQuorum(context.settings(), context.clock()),
                         OpenSslEngines.isSelected(context.settings()),
                         settings.firstByteMillis(),
                         settings.handshakesMax(),
@@ -48,8 +49,8 @@ public final class NettyTransportProvider implements TransportProvider {
         context.measure("outstanding_tls_handshake", () -> transport.tlsMetric(Encryption::handshakes));
         context.measure("unsuccessful_handshake", () -> transport.tlsMetric(Encryption::failedHandshakes));
         context.measure("tls_handshake_exceeded", () -> transport.tlsMetric(Encryption::rejectedHandshakes));
-        context.measure("certificate_days_left", () -> transport.tlsMetric(Encryption::certificateDays));
-        context.measure("certificate_renewal_days_left", () -> transport.tlsMetric(Encryption::renewalDays));
+        CertificateHealth.register(context, () -> transport.tls().map(ServerTls::health));
+        context.readinessCheck(transport::readinessFailure);
         return transport;
     }
 

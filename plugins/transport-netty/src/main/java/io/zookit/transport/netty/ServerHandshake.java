@@ -1,6 +1,7 @@
 package io.zookit.transport.netty;
 
 import io.netty.util.ReferenceCountUtil;
+import io.zookit.tls.ServerTls;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ final class ServerHandshake {
     /**
      * The result of some records.
      *
-     * @param output the records for the client, which end with an alert after a failure
+     * @param output the records for the client, which end with an alert if the engine has failed
      * @param established the engine, if the handshake is complete
      */
     record Step(
@@ -32,10 +33,12 @@ final class ServerHandshake {
             @Nullable SSLEngine established,
             @Nullable Exception failure) {}
 
+    private final ServerTls tls;
     private final Supplier<SSLEngine> engines;
     private @Nullable SSLEngine engine;
 
-    ServerHandshake(Supplier<SSLEngine> engines) {
+    ServerHandshake(ServerTls tls, Supplier<SSLEngine> engines) {
+        this.tls = tls;
         this.engines = engines;
     }
 
@@ -60,10 +63,23 @@ final class ServerHandshake {
                 }
                 complete = engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
             }
+            if (complete) {
+                verify(engine, output);
+            }
             return new Step(ByteBuffer.wrap(output.toByteArray()), complete ? engine : null, null);
         } catch (SSLException | RuntimeException failure) {
             addAlert(failure, buffer, output);
             return new Step(ByteBuffer.wrap(output.toByteArray()), null, failure);
+        }
+    }
+
+    /** A rejected client does not get the last records, which contain a new session ticket. */
+    private void verify(SSLEngine established, ByteArrayOutputStream output) throws SSLException {
+        try {
+            tls.verify(established.getSession());
+        } catch (SSLException rejected) {
+            output.reset();
+            throw rejected;
         }
     }
 

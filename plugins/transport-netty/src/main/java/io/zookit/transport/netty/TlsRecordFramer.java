@@ -6,6 +6,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.zookit.spi.transport.ByteReceiver;
@@ -36,12 +37,19 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     /** TLS content types, stored in the first byte of a record. */
     private static final int FIRST_KIND = 20;
 
+    private static final int ALERT = 21;
     private static final int HANDSHAKE = 22;
     private static final int LAST_KIND = 23;
     /** The second byte of a record, which is the same in all TLS versions. */
     private static final int MAJOR_VERSION = 3;
     /** Maximum length of an encrypted record (RFC 5246). */
     private static final int RECORD_BYTES_MAX = 16 * 1024 + 2048;
+
+    /** TLS 1.3 encrypts the type of a record. An unpadded alert has two bytes, the type, and the authentication tag. */
+    private static final int ENCRYPTED_ALERT_BYTES = 2 + 1 + 16;
+
+    /** The JDK adds this much to each TLS 1.3 record. */
+    private static final int JDK_PADDING_BYTES = 16;
 
     /** Further records are added to a task of the handshake up to this size, because its input is not charged. */
     private static final int TASK_BYTES = 4 << 10;
@@ -57,8 +65,16 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     /** Present until the handshake has ended. */
     private @Nullable ServerHandshake handshake;
 
-    /** Whether the pool has the handshake. */
+    /** Whether the pool has the handshake, or the next record waits for responses. */
     private boolean busy;
+
+    private boolean isNative;
+
+    /** Whether the next record has already waited for responses. */
+    private boolean hasWaited;
+
+    /** The records that followed the handshake in its last task, until they are delivered. */
+    private @Nullable ByteBuffer afterHandshake;
 
     private boolean hasBegun;
 
@@ -163,7 +179,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             return;
         }
         InetSocketAddress client = to.peer().remoteAddress();
-        handshake = new ServerHandshake(() -> encryption.engine(client));
+        handshake = new ServerHandshake(encryption.tls(), () -> encryption.engine(client));
         side = new TlsState();
         records = new InboundBuffer(new Records(), reading.alloc());
         to.byTls(side);
@@ -205,13 +221,32 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             if (bytes.remaining() < HEADER_BYTES + length) {
                 return true;
             }
-            if (handshake == null) {
-                pass(bytes, HEADER_BYTES + length);
-            } else {
+            if (handshake != null) {
                 submit(handshake, takeRecords(bytes, HEADER_BYTES + length));
+            } else if (mayCloseOutput(kind, length) && bytes.remaining() == HEADER_BYTES + length && !hasWaited) {
+                awaitResponses(to);
+            } else {
+                hasWaited = false;
+                pass(bytes, HEADER_BYTES + length);
             }
         }
         return !busy;
+    }
+
+    /** At a client's {@code close_notify}, Netty's native engine closes both directions, and so does the JDK's before TLS 1.3. No record follows that alert. */
+    private boolean mayCloseOutput(int kind, int length) {
+        return kind == ALERT
+                || (isNative
+                        && (length == ENCRYPTED_ALERT_BYTES || length == ENCRYPTED_ALERT_BYTES + JDK_PADDING_BYTES));
+    }
+
+    private void awaitResponses(NettyConnection to) {
+        busy = true;
+        Objects.requireNonNull(side).deferInput(() -> {
+            busy = false;
+            hasWaited = true;
+            deliverRetained(to);
+        });
     }
 
     private void pass(ByteBuffer bytes, int length) {
@@ -302,10 +337,17 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         SSLEngine established = step.established();
         if (established != null) {
             addHandler(here, established);
-            take(rest);
+            afterHandshake = rest;
+        }
+        deliverRetained(to);
+    }
+
+    private void deliverRetained(NettyConnection to) {
+        if (afterHandshake != null && take(afterHandshake)) {
+            afterHandshake = null;
         }
         Objects.requireNonNull(records).offerLeft();
-        here.fireChannelReadComplete();
+        Objects.requireNonNull(context).fireChannelReadComplete();
         publishState(to);
         passEnd();
     }
@@ -313,6 +355,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     private void addHandler(ChannelHandlerContext here, SSLEngine established) {
         handshake = null;
         encryption.endHandshake(true);
+        isNative = established instanceof ReferenceCountedOpenSslEngine;
         SslHandler handler = new SslHandler(established);
         handler.setHandshakeTimeoutMillis(0);
         here.pipeline().addAfter(here.name(), null, handler);

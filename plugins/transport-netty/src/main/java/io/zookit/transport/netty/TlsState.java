@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ final class TlsState {
     private @Nullable ImmutableRegion region;
     private @Nullable ChannelFuture last;
     private boolean writing;
+    private @Nullable Runnable deferredInput;
 
     /** Starts to pass output to a handler. */
     void use(SslHandler handler) {
@@ -47,6 +49,20 @@ final class TlsState {
     void keeps(int keptBytes, boolean waits) {
         this.keptBytes = keptBytes;
         this.waits = waits;
+    }
+
+    /** Sets a task that delivers further input, once the responses to the earlier input have been written. */
+    void deferInput(Runnable task) {
+        deferredInput = task;
+    }
+
+    boolean hasDeferredInput() {
+        return deferredInput != null;
+    }
+
+    void resumeInput(Executor loop) {
+        loop.execute(Objects.requireNonNull(deferredInput));
+        deferredInput = null;
     }
 
     boolean isHandshaking() {

@@ -50,14 +50,14 @@ class EncryptionTest {
                 0,
                 work -> made.incrementAndGet() == 1 ? noThread() : new Thread(work));
         writeKeys(200);
-        encryption.checkFiles(true);
-        assertEquals(99.5, encryption.certificateDays(), 1);
-        encryption.checkFiles(true);
-        while (encryption.certificateDays() < 150) {
+        encryption.checkFiles(true, () -> {});
+        assertEquals(0, encryption.tls().version());
+        encryption.checkFiles(true, () -> {});
+        while (encryption.tls().version() == 0) {
             Thread.onSpinWait();
         }
         encryption.end(1000);
-        encryption.checkFiles(true);
+        encryption.checkFiles(true, () -> {});
         assertEquals(2, made.get());
     }
 

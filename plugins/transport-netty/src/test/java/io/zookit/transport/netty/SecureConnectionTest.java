@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.RevocationServer;
 import io.netty.pkitesting.X509Bundle;
 import io.netty.util.internal.PlatformDependent;
 import io.zookit.spi.SettingException;
@@ -14,8 +15,10 @@ import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.Transport;
 import io.zookit.tck.PluginUnderTest;
+import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
@@ -325,6 +330,66 @@ class SecureConnectionTest {
         sendText(brief, "ruok");
         brief.shutdownOutput();
         assertEquals("imok", new String(brief.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+    }
+
+    /** As with socat, the request and the close_notify arrive together. Two bytes of data have the length of that alert. */
+    @Test
+    void theResponsePrecedesTheReactionToACloseNotify() throws Exception {
+        int padding = 2 << 20;
+        InetSocketAddress address = transport().startSecure(ANY, -1, new Dialogue((connection, bytes) -> {
+            connection.send(ByteBuffer.wrap(bytes));
+            connection.sendUnchanging(ByteBuffer.allocate(bytes[bytes.length - 1] == 'k' ? padding : 0));
+        }));
+        AtomicBoolean collects = new AtomicBoolean();
+        ByteArrayOutputStream collected = new ByteArrayOutputStream();
+        Socket plain = new Socket() {
+            @Override
+            public OutputStream getOutputStream() throws IOException {
+                return new FilterOutputStream(super.getOutputStream()) {
+                    @Override
+                    public void write(byte[] bytes, int offset, int length) throws IOException {
+                        (collects.get() ? collected : out).write(bytes, offset, length);
+                    }
+                };
+            }
+
+            @Override
+            public void shutdownOutput() throws IOException {
+                collected.writeTo(super.getOutputStream());
+                super.shutdownOutput();
+            }
+        };
+        SSLSocket client = over(plain, address);
+        sendText(client, "ru");
+        assertEquals("ru", readText(client, 2));
+        collects.set(true);
+        sendText(client, "ok");
+        client.shutdownOutput();
+
+        assertEquals("ok", readText(client, 2));
+        assertEquals(padding, client.getInputStream().readAllBytes().length);
+    }
+
+    @Test
+    void aRevocationClosesTheOpenConnectionsOfThatCertificate() throws Exception {
+        InetSocketAddress address = transport("ssl.clientAuth", "want").startSecure(ANY, -1, Dialogue.echo());
+        SSLSocket revoked = connect(address);
+        revoked.startHandshake();
+        SSLContext anonymous = SSLContext.getInstance("TLS");
+        anonymous.init(null, new TrustManager[] {authority.toTrustManager()}, null);
+        Socket other = anonymous.getSocketFactory().createSocket(address.getAddress(), address.getPort());
+        clients.add(other);
+        sendText(other, "a");
+        RevocationServer lists = RevocationServer.getInstance();
+        lists.register(authority);
+        lists.revoke(own, Instant.now());
+        try (InputStream list = lists.getCrlUri(authority).toURL().openStream()) {
+            Files.copy(list, directory.resolve("ca.crl"));
+        }
+
+        assertEquals(-1, revoked.getInputStream().read());
+        sendText(other, "b");
+        assertEquals("ab", readText(other, 2));
     }
 
     @Test

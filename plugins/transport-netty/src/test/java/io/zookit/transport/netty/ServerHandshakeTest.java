@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,6 +53,7 @@ class ServerHandshakeTest {
     private ServerTls tls;
     private OpenSslEngines openSsl;
     private long nanos;
+    private int daysAhead;
 
     /** The size of the client's last flight. */
     private int sentBytes;
@@ -86,7 +88,17 @@ class ServerHandshakeTest {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("ssl.keyStore.location", directory.toString());
         settings.put("ssl.trustStore.location", directory.toString());
-        tls = ServerTls.open(PluginUnderTest.settings(new NettyTransportProvider(), settings), ServerClock.system());
+        tls = ServerTls.open(PluginUnderTest.settings(new NettyTransportProvider(), settings), new ServerClock() {
+            @Override
+            public long wallMillis() {
+                return System.currentTimeMillis() + TimeUnit.DAYS.toMillis(daysAhead);
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return nanos;
+            }
+        });
         openSsl = new OpenSslEngines(tls, () -> nanos);
     }
 
@@ -105,15 +117,19 @@ class ServerHandshakeTest {
         client.setUseClientMode(true);
         client.beginHandshake();
         ServerHandshake server =
-                new ServerHandshake(() -> isNative ? openSsl.engine().orElseThrow() : tls.engine(ANY));
+                new ServerHandshake(tls, () -> isNative ? openSsl.engine().orElseThrow() : tls.engine(ANY));
         try {
             ByteBuffer records = respond(client, ByteBuffer.allocate(0));
             while (records.hasRemaining()) {
                 sentBytes = records.remaining();
                 ServerHandshake.Step step = server.advance(records);
                 if (step.failure() != null) {
-                    assertThrows(
-                            SSLException.class, () -> respond(client, step.output()), "the client receives an alert");
+                    if (daysAhead == 0) {
+                        assertThrows(
+                                SSLException.class,
+                                () -> respond(client, step.output()),
+                                "the client receives an alert");
+                    }
                     return HandshakeFailure.reason(step.failure());
                 }
                 records = respond(client, step.output());
@@ -170,6 +186,31 @@ class ServerHandshakeTest {
         tls.refresh();
 
         assertRefused("is not signed by a CA", isNative, client);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, TLSv1.2", "false, TLSv1.3", "true, TLSv1.2", "true, TLSv1.3"})
+    void aResumedSessionIsRejectedOnceItsChainHasExpired(boolean isNative, String protocol) throws Exception {
+        CertificateBuilder builder = new CertificateBuilder().ecp256();
+        X509Bundle issuing = builder.copy()
+                .subject("CN=issuing")
+                .setIsCertificateAuthority(true)
+                .buildIssuedBy(authority);
+        SSLContext client = client(
+                protocol,
+                builder.subject("CN=leaf")
+                        .notAfter(Instant.now().plus(Duration.ofDays(9)))
+                        .buildIssuedBy(issuing));
+        assertEquals("CN=leaf", connect(isNative, client));
+
+        daysAhead = 2;
+        assertRefused("CN=issuing expired", isNative, client);
+        assertTrue(wasResumed());
+
+        daysAhead = 0;
+        tls.refresh();
+        assertEquals("CN=leaf", connect(isNative, client));
+        assertFalse(wasResumed());
     }
 
     @Test

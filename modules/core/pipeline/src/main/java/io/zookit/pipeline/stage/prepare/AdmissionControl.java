@@ -139,9 +139,18 @@ public final class AdmissionControl {
         listener.exceeded(
                 Limit.UNAUTHENTICATED,
                 () -> connection.peer().remoteAddress() + " closed: the client must authenticate with one of "
-                        + requiredSchemes);
+                        + requiredSchemes + certificateHint(connection));
         replies.reply(connection, request.xid(), 0, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
         replies.close(connection);
+    }
+
+    private String certificateHint(ClientConnection connection) {
+        boolean lacksSubject = connection.peer().certificates().stream()
+                .limit(1)
+                .anyMatch(leaf -> leaf.getSubjectX500Principal().getName().isEmpty());
+        return lacksSubject && requiredSchemes.contains("x509")
+                ? ". Its certificate has no subject, and so no x509 identity. Issue one with a subject, such as CN=app"
+                : "";
     }
 
     /** Returns whether the client is no longer waiting for the response. */

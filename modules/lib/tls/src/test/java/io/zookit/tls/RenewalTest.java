@@ -1,0 +1,298 @@
+package io.zookit.tls;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import io.zookit.tck.PluginUnderTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Renewal, expiry and revocation on a member whose client port and quorum ports share one directory. */
+@Tag("slow")
+class RenewalTest {
+    private static final List<String> HOST = List.of("zk1");
+
+    private final SettableClock clock = new SettableClock();
+    private final X509Bundle root = ca("root", 900).buildSelfSigned();
+    private final X509Bundle nextRoot = ca("next", 900).buildSelfSigned();
+    private final X509Bundle first = leaf(100).buildIssuedBy(root);
+    private final Path directory;
+    private PeerTls quorum;
+    private ServerTls clients;
+
+    RenewalTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
+        KeyFiles.secret(directory, first, root);
+        start(Map.of());
+    }
+
+    private static Instant inDays(int days) {
+        return Instant.now().plus(Duration.ofDays(days));
+    }
+
+    private static CertificateBuilder valid(String name, int days) {
+        return KeyFiles.builder().subject("CN=" + name).notBefore(inDays(-365)).notAfter(inDays(days));
+    }
+
+    private static CertificateBuilder ca(String name, int days) {
+        return valid(name, days).setIsCertificateAuthority(true);
+    }
+
+    private static CertificateBuilder leaf(int days) {
+        return valid("zk1", days).addSanDnsName("zk1");
+    }
+
+    private void start(Map<String, String> settings) {
+        Map<String, String> given = new HashMap<>(settings);
+        given.put("ssl.keyStore.location", directory.toString());
+        given.put("ssl.trustStore.location", directory.toString());
+        quorum = PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), Map.copyOf(given)), clock);
+        quorum.check(HOST);
+        given.put("members", "server.1=zk1:2888:3888");
+        given.put("serverId", "1");
+        given.put("sslQuorum", "true");
+        given.put("ssl.quorum.keyStore.location", directory.toString());
+        given.put("ssl.quorum.trustStore.location", directory.toString());
+        clients = ServerTls.openBesideQuorum(
+                PluginUnderTest.settings(
+                        Stream.concat(ServerTls.settings("ssl.").stream(), SharedStores.settings().stream())
+                                .toList(),
+                        given),
+                clock);
+    }
+
+    /** A failure is reported at the second check. */
+    private void refresh() {
+        for (int i = 0; i < 2; i++) {
+            quorum.refresh(HOST);
+            clients.refresh();
+        }
+    }
+
+    private void install(X509Bundle certificate) throws Exception {
+        Files.writeString(directory.resolve("tls.key"), certificate.getPrivateKeyPEM());
+        write("tls.crt", certificate.getCertificatePathPEM());
+    }
+
+    private void trust(X509Bundle... roots) throws Exception {
+        write("ca.crt", Stream.of(roots).map(X509Bundle::getCertificatePEM).collect(Collectors.joining()));
+    }
+
+    private void write(String file, String text) throws Exception {
+        Files.writeString(directory.resolve(file), text);
+        refresh();
+    }
+
+    private void assertInUse(X509Bundle expected) {
+        assertEquals(
+                expected.getCertificate(),
+                clients.material().orElseThrow().chain().get(0));
+        assertEquals(
+                Duration.between(
+                                        quorum.health().now(),
+                                        expected.getCertificate().getNotAfter().toInstant())
+                                .toHours()
+                        / 24.0,
+                quorum.certificateDays(),
+                0.1);
+    }
+
+    private void assertHealthy() {
+        for (CertificateHealth health : List.of(quorum.health(), clients.health())) {
+            assertEquals(
+                    Optional.empty(),
+                    health.rejection().or(health::reloadFailure).or(health::expiring));
+        }
+    }
+
+    private static void assertContains(String expected, Optional<String> text) {
+        assertTrue(text.orElse("").contains(expected), text + " lacks " + expected);
+    }
+
+    /** Returns why the client is rejected. */
+    private Optional<String> connect(X509Bundle client) throws Exception {
+        try {
+            Handshake.run(Handshake.client(root, client), clients.engine(KeyFiles.ANYWHERE));
+            return Optional.empty();
+        } catch (SSLException rejected) {
+            return Optional.of(HandshakeFailure.reason(rejected));
+        }
+    }
+
+    @Test
+    void aWrongRenewalIsNotLoadedAndOnlyReportedAtStartup() throws Exception {
+        Map<String, X509Bundle> wrong = Map.of(
+                "usage clientAuth", leaf(200).addExtendedKeyUsageServerAuth().buildIssuedBy(root),
+                "usage serverAuth", leaf(200).addExtendedKeyUsageClientAuth().buildIssuedBy(root),
+                "is for zk2", valid("zk2", 200).buildIssuedBy(root),
+                "CA CN=next, which is not in", leaf(200).buildIssuedBy(nextRoot),
+                "CA CN=root, which is not in",
+                        leaf(200).buildIssuedBy(ca("root", 900).buildSelfSigned()),
+                "CN=zk1 expired", leaf(-1).buildIssuedBy(root),
+                "is not valid before", leaf(200).notBefore(inDays(1)).buildIssuedBy(root),
+                "CN=issuing expired", leaf(200).buildIssuedBy(ca("issuing", -1).buildIssuedBy(root)),
+                "fails validation",
+                        leaf(200)
+                                .setKeyUsage(true, CertificateBuilder.KeyUsage.keyAgreement)
+                                .buildIssuedBy(root));
+        for (Map.Entry<String, X509Bundle> each : wrong.entrySet()) {
+            install(each.getValue());
+            assertInUse(first);
+            assertContains(each.getKey(), quorum.health().reloadFailure());
+            assertContains(each.getKey(), clients.health().reloadFailure());
+            assertFalse(quorum.isRejected());
+
+            start(Map.of());
+            assertContains(each.getKey(), quorum.check(HOST));
+            install(first);
+            assertHealthy();
+        }
+    }
+
+    @Test
+    void aKeyThatNoCipherSuiteCanUseIsNotLoaded() throws Exception {
+        start(Map.of("ssl.enabledProtocols", "TLSv1.2", "ssl.ciphersuites", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"));
+        assertHealthy();
+        install(leaf(200).rsa2048().buildIssuedBy(root));
+        assertContains("no handshake succeeds", quorum.health().reloadFailure());
+    }
+
+    @Test
+    void aCertificateIsLoadedOnceItIsValid() throws Exception {
+        X509Bundle early = leaf(200).notBefore(inDays(1)).buildIssuedBy(root);
+        install(early);
+        clock.setOffset(Duration.ofDays(2));
+        refresh();
+        assertInUse(early);
+        assertHealthy();
+    }
+
+    @Test
+    void theFilesOfACaRotationMayArriveInAnyOrder() throws Exception {
+        X509Bundle next = leaf(200).buildIssuedBy(nextRoot);
+        // B trusts both CAs, N only the new one, and L installs the new leaf.
+        for (String order : List.of("BLN", "LBN", "BNL", "NL", "LN")) {
+            for (char step : order.toCharArray()) {
+                switch (step) {
+                    case 'B' -> trust(root, nextRoot);
+                    case 'N' -> trust(nextRoot);
+                    default -> install(next);
+                }
+                assertFalse(quorum.isRejected(), order);
+            }
+            assertInUse(next);
+            assertHealthy();
+            KeyFiles.secret(directory, first, root);
+            refresh();
+            assertInUse(first);
+        }
+    }
+
+    @Test
+    void aClientPortWithItsOwnStoresMayUseAnotherCaThanItsClients() throws Exception {
+        clients = ServerTls.open(
+                PluginUnderTest.settings(
+                        ServerTls.settings("ssl."),
+                        Map.of(
+                                "ssl.keyStore.location",
+                                directory.toString(),
+                                "ssl.trustStore.location",
+                                directory.toString())),
+                clock);
+        X509Bundle web = valid("public", 200).addExtendedKeyUsageServerAuth().buildIssuedBy(nextRoot);
+        install(web);
+        assertEquals(
+                web.getCertificate(), clients.material().orElseThrow().chain().get(0));
+        assertEquals(Optional.empty(), clients.health().rejection());
+    }
+
+    @Test
+    void aMemberNeedNotTrustItselfIfItsPeersDo() throws Exception {
+        KeyFiles.secret(directory, first, nextRoot);
+        start(Map.of());
+        assertTrue(quorum.isRejected());
+        quorum.acceptedByPeer(HOST);
+        X509Bundle renewed = leaf(200).buildIssuedBy(root);
+        install(renewed);
+        assertInUse(renewed);
+        assertHealthy();
+    }
+
+    @Test
+    void theEarliestExpiryOnThePathIsNamed() throws Exception {
+        X509Bundle ending = ca("ending", 5).buildSelfSigned();
+        trust(ca("unused", -1).buildSelfSigned(), ending, root);
+        assertHealthy();
+
+        install(leaf(200).buildIssuedBy(ca("issuing", 3).buildIssuedBy(root)));
+        assertContains("CN=issuing expires", clients.health().expiring());
+        assertEquals(3, quorum.certificateDays(), 0.1);
+
+        install(leaf(200).buildIssuedBy(ending));
+        assertContains("CN=ending expires", clients.health().expiring());
+        assertEquals(200, quorum.certificateDays(), 0.1, "Java accepts an expired root");
+
+        trust(
+                ending,
+                ca("ending", 900).publicKey(ending.getKeyPair().getPublic()).buildIssuedBy(root));
+        assertHealthy();
+    }
+
+    @Test
+    void aRevocationAppliesWhateverElseIsWrong() throws Exception {
+        X509Bundle app = KeyFiles.issued("app", root);
+        install(leaf(-1).buildIssuedBy(root));
+        write("ca.crl", KeyFiles.revocationList(nextRoot, inDays(9)) + KeyFiles.revocationList(root, inDays(-1), app));
+        assertContains("CN=app was revoked", connect(app));
+        assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
+
+        install(first);
+        assertHealthy();
+        String whole = Files.readString(directory.resolve("ca.crl"));
+        for (String damaged : List.of("", "text", whole.substring(0, whole.length() - 100))) {
+            write("ca.crl", damaged);
+            assertContains("CN=app was revoked", connect(app));
+            assertContains(
+                    "is not a certificate revocation list", clients.health().reloadFailure());
+        }
+
+        write("ca.crl", KeyFiles.revocationList(root, inDays(9), first));
+        assertContains("CN=zk1 was revoked", quorum.check(HOST));
+    }
+
+    @Test
+    void aRequiredListIsReportedBeforeAndAfterItExpires() throws Exception {
+        X509Bundle app = KeyFiles.issued("app", root);
+        start(Map.of("ssl.crl", "true"));
+        assertTrue(clients.rejectsAllClients() && quorum.isRejected());
+        assertContains("cannot determine", connect(app));
+
+        write("ca.crl", KeyFiles.revocationList(root, inDays(60)));
+        assertHealthy();
+        assertEquals(Optional.empty(), connect(app));
+
+        clock.setOffset(Duration.ofDays(58));
+        refresh();
+        assertContains("revocation list of CN=root expires", clients.health().expiring());
+        assertFalse(clients.rejectsAllClients());
+
+        clock.setOffset(Duration.ofDays(61));
+        refresh();
+        assertTrue(clients.rejectsAllClients() && quorum.certificateDays() < 0);
+    }
+}
