@@ -90,17 +90,19 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
                             ClientListener.specific(member.addresses().get(0).host())))
                     .orElse(DEFAULT.host());
             return Optional.of(new ToolTarget(
-                    new Endpoint(host, securePort), members(config, true, securePort), withTls(config, properties)));
+                    new Endpoint(host, securePort),
+                    members(config, id, true, securePort),
+                    withTls(config, properties)));
         }
         String host = ClientListener.specific(plain.host()).orElse(DEFAULT.host());
         return plainPort == 0
                 ? Optional.empty()
-                : Optional.of(
-                        new ToolTarget(new Endpoint(host, plainPort), members(config, false, plainPort), properties));
+                : Optional.of(new ToolTarget(
+                        new Endpoint(host, plainPort), members(config, id, false, plainPort), properties));
     }
 
-    /** A server line without a port of the wanted kind implies the same port on every member. */
-    private static List<Endpoint> members(Config config, boolean secure, int ownPort) {
+    /** A server line without a port of the wanted kind implies the same port on every member, apart from {@link #portOffset}. */
+    private static List<Endpoint> members(Config config, long id, boolean secure, int ownPort) {
         boolean linesNameTlsPorts = secure && config.clientPort().isEmpty();
         return config.ensemble().members().values().stream()
                 .map(member -> {
@@ -111,10 +113,19 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
                             .findFirst()
                             .map(line -> new Endpoint(
                                     ClientListener.specific(line.host()).orElse(host), line.port()))
-                            .orElse(new Endpoint(host, ownPort));
+                            .orElse(new Endpoint(
+                                    host, ownPort + (linesNameTlsPorts ? portOffset(config, id, member) : 0)));
                 })
                 .distinct()
                 .toList();
+    }
+
+    /** If the quorum ports count up with the server ids, as after {@code zkSetup.sh ensemble --in-place}, the TLS ports are assumed to do so too. */
+    private static int portOffset(Config config, long id, Ensemble.Member other) {
+        Ensemble.Member own = config.ensemble().members().getOrDefault(id, other);
+        int offset =
+                other.addresses().get(0).quorumPort() - own.addresses().get(0).quorumPort();
+        return offset == other.id() - id ? offset : 0;
     }
 
     private static Map<String, String> withTls(Config config, Map<String, String> properties) {

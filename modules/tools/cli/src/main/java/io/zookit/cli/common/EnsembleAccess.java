@@ -78,6 +78,11 @@ public final class EnsembleAccess {
         return servers;
     }
 
+    /** Returns whether the connections use TLS. */
+    public boolean isSecure() {
+        return network.isSecure();
+    }
+
     /** Returns the response to {@code srvr}. The line ends make an HTTP port respond at once too. */
     public String srvr(Endpoint server) throws ProbeException {
         return network.request(server, "srvr\r\n\r\n");

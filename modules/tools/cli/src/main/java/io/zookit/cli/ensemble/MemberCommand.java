@@ -83,7 +83,11 @@ public final class MemberCommand {
     static final class Add extends VoterChange {
         private static final String FORM = "server.ID=HOST:QUORUM_PORT:ELECTION_PORT[:observer];CLIENT_PORT";
 
-        @Parameters(arity = "1..2", paramLabel = "LINE", hideParamSyntax = true, description = "'" + FORM + "'")
+        @Parameters(
+                arity = "1..2",
+                paramLabel = "LINE",
+                hideParamSyntax = true,
+                description = {"'" + FORM + "'", "Over TLS, omit the client port if the other lines do."})
         private List<String> arguments = new ArrayList<>();
 
         @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
@@ -97,7 +101,8 @@ public final class MemberCommand {
                 throw invalid("Invalid server line " + malformed.getMessage());
             }
             if (text.contains(",")
-                    || line.clientAddress().or(line::secureClientAddress).isEmpty()) {
+                    || (MembershipEditor.clientAddress(line).isEmpty()
+                            && !access(arguments).isSecure())) {
                 throw invalid("Invalid server line \"" + text + "\": expected '" + FORM
                         + "', in quotes because of the semicolon");
             }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -40,10 +41,17 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
      */
     void add(ServerLine line, UnaryOperator<EnsembleConfig> grouping, boolean replace) throws InterruptedException {
         long id = line.id();
-        Endpoint address = line.clientAddress().or(line::secureClientAddress).orElseThrow();
-        EnsembleStatus status = ensemble.statusWith(address);
+        Endpoint address = clientAddress(line).orElse(null);
+        EnsembleStatus status = address == null ? ensemble.status() : ensemble.statusWith(address);
         EnsembleConfig config = config(status);
         ServerLine existing = config.servers().get(id);
+        if (ensemble.isSecure()
+                && !line.client().isEmpty()
+                && config.servers().values().stream()
+                        .allMatch(other -> other.client().isEmpty())) {
+            out.println("Warning: only this line has a client port, so Curator will connect only to server " + id
+                    + ". To avoid that, repeat the command with --replace and without the client port.");
+        }
         // Compute the new membership first, so that a missing group is reported before anything is changed.
         EnsembleConfig result = line.voter() ? grouping.apply(config.with(line)) : config.with(line);
         if (existing == null && line.voter() && hasCaughtUp(status, id)) {
@@ -51,7 +59,11 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             finish(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
             return;
         }
-        if (existing == null && line.voter() && isNeededForQuorum(status, result, id) && !usesQuorumTls(status)) {
+        if (existing == null
+                && address != null
+                && line.voter()
+                && isNeededForQuorum(status, result, id)
+                && !usesQuorumTls(status)) {
             finish(addAsVoter(status, line, address, result));
             return;
         }
@@ -69,6 +81,11 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         }
         boolean awaitsVote = line.voter() && !config(status).voters().contains(id);
         finish(awaitsVote ? giveVote(status, id, grouping) : status);
+    }
+
+    /** Returns the client address of a line. A member without one publishes its address once it has joined. */
+    static Optional<Endpoint> clientAddress(ServerLine line) {
+        return line.clientAddress().or(line::secureClientAddress);
     }
 
     /** Makes an observer a voter once it has caught up. */
