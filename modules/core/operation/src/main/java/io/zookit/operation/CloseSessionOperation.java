@@ -5,6 +5,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.tree.Outcome;
 import io.zookit.tree.PendingTree;
+import io.zookit.tree.PendingZnode;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
@@ -57,9 +58,19 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
         List<String> paths = pending.ephemerals(sessionId);
         long bytes = 0;
         for (String path : paths) {
+            if (hasChildren(pending, path)) {
+                // Only stored data can have such a znode. Its subtree goes with it, which a leader cannot predict.
+                return new Txn.CloseSession(null);
+            }
             bytes += Integer.BYTES + (long) path.length() * UTF_8_BYTES_MAX;
         }
         return new Txn.CloseSession(bytes > LISTED_BYTES_MAX ? null : paths);
+    }
+
+    /** Returns whether a znode will exist and have children. */
+    public static boolean hasChildren(PendingTree pending, String path) {
+        PendingZnode node = pending.find(path);
+        return node != null && node.childCount() > 0;
     }
 
     @Override

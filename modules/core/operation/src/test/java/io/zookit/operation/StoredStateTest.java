@@ -58,6 +58,19 @@ class StoredStateTest {
     }
 
     @Test
+    void theEndOfASessionIsNotPredictedIfOneOfItsZnodesHasChildren() {
+        apply(create("/old", true, 1));
+        apply(create("/old/child", false, 1));
+        TxnHeader header = new TxnHeader(SESSION, 1, ++zxid, 1_000);
+        Txn end = CloseSessionOperation.end(pending, SESSION);
+        pending.add(header, end);
+        pending.apply(header, end, TreeListener.NONE);
+        pending.applied(zxid);
+        assertNull(pending.find("/old"));
+        assertEquals(tree.digest(), pending.digest());
+    }
+
+    @Test
     void sequentialNamesGoOnAfterTheGreatestNumber() {
         apply(create("/queue", false, 1));
         apply(create("/queue/first", false, Integer.MAX_VALUE - 1));

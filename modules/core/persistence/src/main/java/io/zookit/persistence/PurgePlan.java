@@ -1,10 +1,13 @@
 package io.zookit.persistence;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 
@@ -30,6 +33,13 @@ final class PurgePlan {
     private final StoredFiles files;
     private final NavigableSet<Long> valid;
     private final NavigableSet<Long> thinned = new TreeSet<>();
+
+    /** The total size of the log files before each one. */
+    private final NavigableMap<Long, Long> logBytesBefore = new TreeMap<>();
+
+    /** The size of the snapshots that each possible base frees, including the thinned ones. */
+    private final Map<Long, Long> snapshotBytesFreed = new HashMap<>();
+
     private final long recoveryBase;
     private long base;
 
@@ -49,6 +59,8 @@ final class PurgePlan {
         this.files = files;
         valid = new TreeSet<>(files.snapshots().keySet());
         valid.removeAll(corrupt);
+        sumLogBytes();
+        sumSnapshotBytes();
         // With too few snapshots the whole log is kept, so that recovery can do without one that becomes corrupt.
         recoveryBase = valid.descendingSet().stream()
                 .skip(policy.snapshots() - 1L)
@@ -102,7 +114,7 @@ final class PurgePlan {
         for (long zxid : valid.subSet(kept, false, recoveryBase, false)) {
             StoredFiles.Snapshot snapshot = snapshot(zxid);
             boolean isClose = snapshot.completedMillis() - snapshot(kept).completedMillis() < distanceMillis
-                    && files.logBytesUpTo(zxid) - files.logBytesUpTo(kept) < Math.max(snapshot.bytes(), distanceBytes);
+                    && logBytesUpTo(zxid) - logBytesUpTo(kept) < Math.max(snapshot.bytes(), distanceBytes);
             if (isClose && zxid >= unbrokenFrom) {
                 thinned.add(zxid);
             } else {
@@ -110,6 +122,7 @@ final class PurgePlan {
             }
         }
         valid.removeAll(thinned);
+        sumSnapshotBytes();
     }
 
     /**
@@ -133,21 +146,38 @@ final class PurgePlan {
     }
 
     private long freedBy(long candidate) {
-        return snapshotBytesFreedBy(candidate) + files.logBytesUpTo(candidate);
+        return snapshotBytesFreedBy(candidate) + logBytesUpTo(candidate);
     }
 
     private long freedOn(Volume volume, long candidate) {
-        return volume.portion(snapshotBytesFreedBy(candidate), files.logBytesUpTo(candidate));
+        return volume.portion(snapshotBytesFreedBy(candidate), logBytesUpTo(candidate));
     }
 
     private long snapshotBytesFreedBy(long candidate) {
-        long bytes = 0;
-        for (Map.Entry<Long, StoredFiles.Snapshot> snapshot : files.snapshots().entrySet()) {
-            if (snapshot.getKey() < candidate || thinned.contains(snapshot.getKey())) {
-                bytes += snapshot.getValue().bytes();
-            }
+        return Objects.requireNonNull(snapshotBytesFreed.get(candidate));
+    }
+
+    private void sumSnapshotBytes() {
+        long bytes = thinned.stream().mapToLong(zxid -> snapshot(zxid).bytes()).sum();
+        snapshotBytesFreed.put(KEEP_LOG, bytes);
+        for (long zxid : files.snapshots().keySet()) {
+            snapshotBytesFreed.put(zxid, bytes);
+            bytes += thinned.contains(zxid) ? 0 : snapshot(zxid).bytes();
         }
-        return bytes;
+    }
+
+    /** Returns the size of the log files that hold no transaction after a zxid. The newest file never counts. */
+    private long logBytesUpTo(long zxid) {
+        Map.Entry<Long, Long> needed = logBytesBefore.floorEntry(zxid + 1);
+        return needed == null ? 0 : needed.getValue();
+    }
+
+    private void sumLogBytes() {
+        long bytes = 0;
+        for (Map.Entry<Long, Long> file : files.logBytes().entrySet()) {
+            logBytesBefore.put(file.getKey(), bytes);
+            bytes += file.getValue();
+        }
     }
 
     /** Returns the zxid of the oldest snapshot to keep, up to which the log is deleted, or {@link #KEEP_LOG}. */

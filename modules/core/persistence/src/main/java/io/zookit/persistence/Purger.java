@@ -4,9 +4,14 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageInventory;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +26,9 @@ import org.slf4j.LoggerFactory;
 public final class Purger {
     private static final Logger LOG = LoggerFactory.getLogger(Purger.class);
     private static final long INTERVAL_MILLIS = 5_000;
+
+    /** The worker lists the directory less often as it grows, so that an idle server's load does not depend on its age. */
+    private static final int LOG_FILES_PER_INTERVAL = 100;
 
     /** A single failure is not reported, because another process may have purged the same files. */
     private static final int FAILURES_TO_REPORT = 2;
@@ -40,8 +48,12 @@ public final class Purger {
 
     private volatile boolean failing;
 
+    /** The number of periodic runs that need not look at the files. */
+    private final AtomicInteger runsToSkip = new AtomicInteger();
+
     private volatile JobRunner.@Nullable Worker worker;
     private volatile boolean suspended;
+    private volatile boolean postponed;
     private volatile boolean closed;
     private volatile long floorBytes;
     private volatile long nextSnapshotBytes;
@@ -65,7 +77,11 @@ public final class Purger {
         if (closed) {
             return JobRunner.OVER;
         }
-        run(false);
+        if (runsToSkip.getAndUpdate(runs -> Math.max(0, runs - 1)) > 0 && !failing && (suspended || !postponed)) {
+            attempt(this::reclaimSpace);
+        } else {
+            run(false);
+        }
         return closed ? JobRunner.OVER : INTERVAL_MILLIS;
     }
 
@@ -82,6 +98,7 @@ public final class Purger {
 
     /** Makes the worker purge now. */
     public void wake() {
+        runsToSkip.set(0);
         JobRunner.Worker current = worker;
         if (current != null) {
             current.wake();
@@ -136,7 +153,10 @@ public final class Purger {
                     purge(afterSnapshot);
                 }
             }
-            reportHistoryStart();
+            // A role change waits for the snapshot thread.
+            if (!afterSnapshot || !suspended) {
+                reportHistoryStart();
+            }
         });
         if ((afterSnapshot || attempt(this::reclaimSpace)) && purged) {
             failing = false;
@@ -160,6 +180,7 @@ public final class Purger {
     }
 
     private void purge(boolean afterSnapshot) {
+        postponed = true;
         if (suspended) {
             return;
         }
@@ -170,6 +191,7 @@ public final class Purger {
         } else if (afterSnapshot) {
             countFailures(deletionFailures, () -> purgeByCount(policy.snapshots()));
         }
+        postponed = false;
     }
 
     /** May take long, so it runs neither under the purge lock nor on the snapshot thread. */
@@ -182,8 +204,8 @@ public final class Purger {
         try {
             step.run();
             failures.set(0);
-        } catch (CancellationException postponed) {
-            throw postponed;
+        } catch (CancellationException aborted) {
+            throw aborted;
         } catch (RuntimeException failure) {
             failures.incrementAndGet();
             throw failure;
@@ -197,15 +219,26 @@ public final class Purger {
         StorageInventory files = storage.inventory().orElse(null);
         if (files != null) {
             synchronized (historyStart) {
-                metrics.historyStart(historyStart.millis(files.logFiles()));
+                List<Long> logFiles = files.logFiles();
+                metrics.historyStart(historyStart.millis(logFiles));
+                runsToSkip.set(logFiles.size() / LOG_FILES_PER_INTERVAL);
             }
         }
     }
 
     /** Keeps the whole log while there are too few valid snapshots, so that recovery can do without one of them. */
     private void purgeByCount(int count) {
-        int valid = verifier.verify(storage.snapshots().zxids(), count);
-        if (valid > 0) {
+        List<Long> zxids = storage.snapshots().zxids();
+        int valid = verifier.verify(zxids, count);
+        StorageInventory inventory = storage.inventory().orElse(null);
+        if (valid == count && inventory != null) {
+            Set<Long> corrupt = verifier.corrupt();
+            long base = zxids.stream()
+                    .filter(zxid -> !corrupt.contains(zxid))
+                    .toList()
+                    .get(count - 1);
+            delete(inventory, new TreeSet<>(zxids).headSet(base, false), inventory.logFiles(), base);
+        } else if (valid > 0) {
             long oldest = storage.snapshots().retain(count);
             if (valid == count) {
                 storage.log().purgeBefore(oldest + 1);
@@ -214,7 +247,7 @@ public final class Purger {
     }
 
     private void purgeByPlan(StorageInventory inventory, boolean afterSnapshot) {
-        StoredFiles files = StoredFiles.list(storage.snapshots(), inventory);
+        StoredFiles files = StoredFiles.list(storage.snapshots(), inventory, verifier::checkAborted);
         Map.Entry<Long, StoredFiles.Snapshot> newest = files.snapshots().lastEntry();
         newestSnapshotBytes = newest == null ? 0 : newest.getValue().bytes();
         List<Volume> volumes = Volume.of(storage.freeSpace(), floorBytes, nextSnapshotBytes);
@@ -236,14 +269,33 @@ public final class Purger {
                     volumes.stream().map(Volume::describe).collect(Collectors.joining("; ")),
                     Zxid.text(plan.base()));
         }
-        for (long zxid : plan.deletedSnapshots()) {
-            if (suspended) {
-                return;
+        delete(inventory, plan.deletedSnapshots(), files.logBytes().keySet(), plan.base());
+    }
+
+    /**
+     * Deletes snapshots, and the log up to the snapshot {@code base}. It proceeds file by file from the oldest, so that a role change
+     * waits for one deletion only, and each remaining snapshot keeps its log.
+     */
+    private void delete(
+            StorageInventory inventory, NavigableSet<Long> snapshots, Collection<Long> logFiles, long base) {
+        for (long firstZxid : logFiles) {
+            if (firstZxid <= base) {
+                deleteSnapshots(inventory, snapshots.headSet(firstZxid - 1, false));
+                storage.log().purgeBefore(firstZxid);
             }
-            inventory.deleteSnapshot(zxid);
         }
-        if (plan.base() != PurgePlan.KEEP_LOG) {
-            storage.log().purgeBefore(plan.base() + 1);
+        deleteSnapshots(inventory, snapshots);
+        if (base != PurgePlan.KEEP_LOG) {
+            storage.log().purgeBefore(base + 1);
+        }
+    }
+
+    /** Deletes snapshots, and removes them from the set. */
+    private void deleteSnapshots(StorageInventory inventory, NavigableSet<Long> snapshots) {
+        verifier.checkAborted();
+        for (Long zxid = snapshots.pollFirst(); zxid != null; zxid = snapshots.pollFirst()) {
+            inventory.deleteSnapshot(zxid);
+            verifier.checkAborted();
         }
     }
 

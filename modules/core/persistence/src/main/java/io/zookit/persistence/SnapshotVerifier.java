@@ -81,7 +81,8 @@ final class SnapshotVerifier {
         valid.clear();
     }
 
-    private void checkAborted() {
+    /** Throws a {@link CancellationException} if the purge was aborted. */
+    void checkAborted() {
         if (aborted.getAsBoolean()) {
             throw new CancellationException();
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -17,6 +18,7 @@ public final class DiskInventory implements StorageInventory {
     private final Supplier<Map<Long, Path>> log;
     private final RetiredLog retired;
     private final LongFunction<List<Path>> snapshots;
+    private final LongConsumer deletion;
 
     /**
      * Creates the inventory without accessing the disk.
@@ -26,6 +28,19 @@ public final class DiskInventory implements StorageInventory {
      */
     public DiskInventory(
             DiskCalls disk, Supplier<Map<Long, Path>> log, RetiredLog retired, LongFunction<List<Path>> snapshots) {
+        this(disk, log, retired, snapshots, zxid -> snapshots
+                .apply(zxid)
+                .forEach(file -> PurgedFiles.delete(disk, file)));
+    }
+
+    /** @param deletion deletes the snapshot with a zxid */
+    public DiskInventory(
+            DiskCalls disk,
+            Supplier<Map<Long, Path>> log,
+            RetiredLog retired,
+            LongFunction<List<Path>> snapshots,
+            LongConsumer deletion) {
+        this.deletion = deletion;
         this.disk = disk;
         this.log = log;
         this.retired = retired;
@@ -59,7 +74,7 @@ public final class DiskInventory implements StorageInventory {
 
     @Override
     public void deleteSnapshot(long zxid) {
-        snapshots.apply(zxid).forEach(file -> PurgedFiles.delete(disk, file));
+        deletion.accept(zxid);
     }
 
     private long length(Path path) {

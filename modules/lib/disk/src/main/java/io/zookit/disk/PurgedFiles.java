@@ -1,13 +1,12 @@
 package io.zookit.disk;
 
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 
@@ -34,16 +33,11 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
         if (!areEnough) {
             return;
         }
-        // Delete oldest first and make each deletion durable, so that an interruption leaves no gap in the log.
-        Iterator<Map.Entry<Long, Path>> files = log.entrySet().iterator();
-        Map.Entry<Long, Path> file = files.hasNext() ? files.next() : null;
-        while (file != null && files.hasNext()) {
-            Map.Entry<Long, Path> next = files.next();
-            if (next.getKey() > oldest + 1) {
-                return;
-            }
-            delete(disk, file.getValue());
-            file = next;
+        // Delete oldest first, so that an interruption leaves no gap in the log.
+        Long needed = log.floorKey(oldest + 1);
+        int remaining = log.size();
+        for (Path file : log.headMap(needed == null ? Long.MIN_VALUE : needed).values()) {
+            OldFiles.purge(disk, file, --remaining);
         }
     }
 
@@ -57,7 +51,7 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
         int index = log.indexOf(missing);
         Path directory = missing.resolveSibling("");
         try {
-            Set<String> names = Set.copyOf(disk.list(directory));
+            Set<String> names = new HashSet<>(disk.list(directory));
             return index < log.size() - 1
                     && log.subList(0, index).stream()
                             .noneMatch(older -> names.contains(String.valueOf(older.getFileName())));
@@ -72,14 +66,8 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      * @throws StorageException if the deletion fails
      */
     public static void delete(DiskCalls disk, Path file) {
-        try {
-            disk.delete(file);
-        } catch (NoSuchFileException purgedByAnother) {
-            // Another process has deleted the file, but that deletion may not be durable yet, so the directory is still
-            // forced.
-        } catch (IOException e) {
-            throw DiskFailure.of("delete", file, e);
-        }
+        OldFiles.deleteIfExists(disk, file);
+        // A deletion by another process may not be durable yet either.
         try {
             disk.forceDirectory(file.resolveSibling(""));
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.zookit.disk;
 
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
@@ -7,16 +8,21 @@ import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Keeps log files that a leader's snapshot has replaced, for history queries only (see
@@ -37,6 +43,12 @@ public final class RetiredLog {
     private final Path directory;
     private final SnapshotStore snapshots;
 
+    /** The files that the last listing for a purge has found, oldest first. */
+    private final Deque<Retired> unpurged = new ArrayDeque<>();
+
+    /** A purge advances file by file, so the listing of a large directory serves as many calls as it has names. */
+    private int purgesUntilListing;
+
     private record Retired(Path path, long firstZxid, long lastZxid, long snapshotZxid) {
         Segment segment() {
             return new Segment(firstZxid, String.valueOf(path.getFileName()));
@@ -56,19 +68,23 @@ public final class RetiredLog {
 
     /**
      * Retires the files that contain committed records, and deletes the others. Starts with the newest file and makes
-     * each step durable, so that a crash leaves a log without a gap, for which the call can be repeated.
+     * each step durable, so that a crash leaves a log without a gap, for which the call can be repeated. The middle of a
+     * long log is synced at once, because the snapshot covers any gap there.
      *
      * @param log all log files, closed, by their first zxid
      * @param removed called with the first zxid of each file that has left the log
      * @throws StorageException if a file cannot be renamed or deleted
      */
-    public void retire(NavigableMap<Long, Path> log, long committedZxid, long snapshotZxid, LongConsumer removed) {
+    public synchronized void retire(
+            NavigableMap<Long, Path> log, long committedZxid, long snapshotZxid, LongConsumer removed) {
         // If an interrupted call has retired later files, everything before them is committed.
         long last = list().stream()
                 .filter(file -> file.snapshotZxid == snapshotZxid && !log.isEmpty() && file.firstZxid > log.lastKey())
                 .findFirst()
                 .map(file -> file.firstZxid - 1)
                 .orElse(committedZxid);
+        purgesUntilListing = 0;
+        int renamed = 0;
         for (Map.Entry<Long, Path> file : log.descendingMap().entrySet()) {
             long first = file.getKey();
             if (first > last) {
@@ -77,7 +93,8 @@ public final class RetiredLog {
                 rename(
                         file.getValue(),
                         PREFIX + Long.toHexString(first) + "-" + Long.toHexString(last) + "-"
-                                + Long.toHexString(snapshotZxid));
+                                + Long.toHexString(snapshotZxid),
+                        renamed++ < OldFiles.FEW || first == log.firstKey());
                 last = first - 1;
             }
             removed.accept(first);
@@ -94,14 +111,16 @@ public final class RetiredLog {
                 && SnapshotStore.verify(snapshots, zxid, () -> {}).isEmpty();
     }
 
-    private void rename(Path file, String name) {
+    private void rename(Path file, String name, boolean syncs) {
         try {
             try {
                 disk.rename(file, directory.resolve(name));
             } catch (NoSuchFileException purged) {
                 // Another process has purged the file. Forcing the directory makes that deletion durable too.
             }
-            disk.forceDirectory(directory);
+            if (syncs) {
+                disk.forceDirectory(directory);
+            }
         } catch (IOException e) {
             throw DiskFailure.of("rename", file, e);
         }
@@ -112,14 +131,30 @@ public final class RetiredLog {
      *
      * @throws StorageException if a file cannot be deleted
      */
-    public void purgeBefore(long zxid) {
-        List<Retired> all = list();
-        List<Long> existing = all.isEmpty() ? List.of() : snapshots.zxids();
-        for (Retired file : all) {
-            if (file.lastZxid < zxid || !existing.contains(file.snapshotZxid)) {
-                PurgedFiles.delete(disk, file.path);
+    public synchronized void purgeBefore(long zxid) {
+        if (purgesUntilListing-- <= 0) {
+            List<String> names = names();
+            List<Retired> all = parse(names);
+            Set<Long> existing = snapshotsFor(all);
+            unpurged.clear();
+            int remaining = all.size();
+            for (Retired file : all) {
+                if (existing.contains(file.snapshotZxid)) {
+                    unpurged.add(file);
+                } else {
+                    OldFiles.purge(disk, file.path, --remaining);
+                }
             }
+            purgesUntilListing = names.size() > OldFiles.FEW ? names.size() : 0;
         }
+        while (!unpurged.isEmpty() && unpurged.element().lastZxid < zxid) {
+            OldFiles.purge(disk, unpurged.element().path, unpurged.size());
+            unpurged.remove();
+        }
+    }
+
+    private Set<Long> snapshotsFor(List<Retired> files) {
+        return files.isEmpty() ? Set.of() : new HashSet<>(snapshots.zxids());
     }
 
     /**
@@ -131,7 +166,8 @@ public final class RetiredLog {
     public List<Segment> segments(List<Segment> live) {
         List<Segment> retired = visible().stream().map(Retired::segment).toList();
         List<Segment> all = new ArrayList<>(live);
-        all.removeIf(segment -> retired.stream().anyMatch(other -> other.firstZxid() == segment.firstZxid()));
+        Set<Long> renamed = retired.stream().map(Segment::firstZxid).collect(Collectors.toSet());
+        all.removeIf(segment -> renamed.contains(segment.firstZxid()));
         all.addAll(retired);
         all.sort(Comparator.comparingLong(Segment::firstZxid));
         return all;
@@ -156,19 +192,28 @@ public final class RetiredLog {
 
     private List<Retired> visible() {
         List<Retired> all = list();
-        List<Long> existing = all.isEmpty() ? List.of() : snapshots.zxids();
+        Set<Long> existing = snapshotsFor(all);
         return all.stream().filter(file -> existing.contains(file.snapshotZxid)).toList();
     }
 
     private List<Retired> list() {
+        return parse(names());
+    }
+
+    private List<String> names() {
         try {
-            return disk.list(directory).stream()
-                    .flatMap(name -> parse(name).stream())
-                    .sorted(Comparator.comparingLong(Retired::firstZxid))
-                    .toList();
+            return disk.list(directory);
         } catch (IOException e) {
             throw DiskFailure.ofRead("list", directory, e);
         }
+    }
+
+    private List<Retired> parse(List<String> names) {
+        return names.stream()
+                .filter(name -> name.startsWith(PREFIX))
+                .flatMap(name -> parse(name).stream())
+                .sorted(Comparator.comparingLong(Retired::firstZxid))
+                .toList();
     }
 
     private Optional<Retired> parse(String name) {

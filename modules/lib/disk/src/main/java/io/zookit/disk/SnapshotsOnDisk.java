@@ -45,7 +45,7 @@ public abstract class SnapshotsOnDisk implements SnapshotStore {
     protected abstract void readFile(long zxid, SnapshotSink sink);
 
     /**
-     * Durably deletes all files of a snapshot.
+     * Deletes all files of a snapshot. That must be durable at least for the newest snapshot.
      *
      * @throws StorageException if a file cannot be deleted
      */

@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class StoredHistory {
     private static final Logger LOG = LoggerFactory.getLogger(StoredHistory.class);
 
+    /** The default of {@code autopurge.snapRetainCount}. */
+    private static final int RECENT_SNAPSHOTS = 3;
+
     private final Storage storage;
 
     /** The first zxid of a log from which the state was recovered in place of a damaged snapshot, or 0. */
@@ -336,8 +339,7 @@ public final class StoredHistory {
         }
         try {
             wholeLogStart = replacesOnlySnapshot() ? storage.log().firstZxid() : 0;
-            long after = afterZxid();
-            return new History(after, last, epochEnds(after, last));
+            return recentHistory(afterZxid(), last);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             // Recovery has read the log after the snapshot, so the damage is in an older part.
             long after = Math.min(newestSnapshot(), last);
@@ -346,6 +348,33 @@ public final class StoredHistory {
                     damaged.getMessage());
             return new History(after, last, epochEnds(after, last));
         }
+    }
+
+    /**
+     * Returns the history without the epochs that the default purge would have deleted, because finding the end of an epoch
+     * reads the log. A learner from such an epoch gets a snapshot.
+     */
+    private History recentHistory(long afterZxid, long lastZxid) {
+        long purgeable = purgeableZxid();
+        if (purgeable > afterZxid && purgeable < lastZxid) {
+            // A snapshot of Apache ZooKeeper may be named after a transaction that was truncated later.
+            long logged = Zxid.epoch(purgeable) == Zxid.epoch(lastZxid) ? purgeable : next(purgeable - 1);
+            if (logged >= purgeable && logged <= newestSnapshot()) {
+                long start = Zxid.of(Zxid.epoch(logged), 1);
+                long first = storage.log().unbrokenFrom();
+                return new History(start > first ? start : afterZxid, lastZxid, epochEnds(logged - 1, lastZxid));
+            }
+        }
+        return new History(afterZxid, lastZxid, epochEnds(afterZxid, lastZxid));
+    }
+
+    /** Returns the zxid up to which the default purge would delete the log, or 0. */
+    long purgeableZxid() {
+        return storage.snapshots().zxids().stream()
+                .filter(zxid -> Zxid.counter(zxid) != 0)
+                .skip(RECENT_SNAPSHOTS - 1)
+                .findFirst()
+                .orElse(0L);
     }
 
     /**
@@ -406,7 +435,7 @@ public final class StoredHistory {
     /** Returns the last zxid of each epoch. An epoch has no gaps, so a few probes of the log find each end. */
     private List<Long> epochEnds(long afterZxid, long lastZxid) {
         List<Long> ends = new ArrayList<>();
-        long next = next(afterZxid);
+        long next = Zxid.epoch(afterZxid) == Zxid.epoch(lastZxid) ? 0 : next(afterZxid);
         while (next != 0 && Zxid.epoch(next) < Zxid.epoch(lastZxid)) {
             long end = endOfEpoch(next);
             ends.add(end);

@@ -143,11 +143,15 @@ public final class StoredMembership {
      * membership applies then.
      *
      * <p>The part of the log that precedes the newest snapshot can be long. That part is skipped once {@link #settle}
-     * has recorded that its reconfigurations are stored.
+     * has recorded that its reconfigurations are stored, or if the snapshot still has the same membership.
      */
     Recovered recover(Membership newest, long snapshotZxid) {
         try {
-            return recover(newest, snapshotZxid, settledZxid());
+            long settled = settledZxid();
+            boolean isLong = Math.max(newest.version(), settled) < new StoredHistory(storage).purgeableZxid();
+            boolean isUnchanged =
+                    isLong && inSnapshot(snapshotZxid, newest.withVersion(0)).version() == newest.version();
+            return recover(newest, snapshotZxid, isUnchanged ? snapshotZxid : settled);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             LOG.warn(
                     "An old part of the log is damaged: {}. Reading the membership from the snapshot",

@@ -325,4 +325,26 @@ class StoredHistoryTest {
         history.finishInstallation();
         assertEquals(Zxid.of(1, 9), storage.log().lastZxid());
     }
+
+    @Test
+    void epochsThatAPurgeWouldDeleteAreNotSearched() {
+        for (int epoch = 1; epoch <= 5; epoch++) {
+            log(epoch, 1, 9);
+            snapshot(Zxid.of(epoch, 4));
+        }
+        assertEquals(
+                new History(Zxid.of(3, 1), Zxid.of(5, 9), List.of(Zxid.of(3, 9), Zxid.of(4, 9), Zxid.of(5, 9))),
+                read().history());
+    }
+
+    @Test
+    void aSnapshotOfATruncatedTransactionAddsNothingToTheHistory() {
+        log(1, 1, 9);
+        snapshot(Zxid.of(1, 4));
+        snapshot(Zxid.of(2, 4));
+        log(3, 1, 9);
+        snapshot(Zxid.of(3, 4));
+        snapshot(Zxid.of(3, 8));
+        assertEquals(new History(Zxid.of(3, 1), Zxid.of(3, 9), List.of(Zxid.of(3, 9))), read().history());
+    }
 }

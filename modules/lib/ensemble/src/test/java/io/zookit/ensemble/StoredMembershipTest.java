@@ -135,6 +135,23 @@ class StoredMembershipTest {
         assertEquals(new StoredMembership.Recovered(committed, null), stored.recover(CONFIGURED, Zxid.of(2, 5)));
     }
 
+    /** The reconfiguration in the log would apply if that part were read. */
+    @Test
+    void anOldLogIsSkippedOnlyIfTheSnapshotHasTheKnownMembership() {
+        Membership first = CONFIGURED.withVersion(Zxid.of(1, 0));
+        for (int counter = 1; counter <= 5; counter++) {
+            storage.log().append(Zxid.of(2, counter), new byte[64]);
+        }
+        snapshot(Zxid.of(2, 3));
+        snapshot(Zxid.of(2, 4));
+        receiveSnapshot(first);
+        assertEquals(first, stored.recover(first, Zxid.of(2, 5)).counts());
+        storage.values().put("membershipSettled", new byte[] {'0'});
+        assertEquals(
+                NEXT.withVersion(Zxid.of(1, 2)),
+                stored.recover(first.withVersion(1), Zxid.of(2, 5)).counts());
+    }
+
     private void receiveSnapshot(Membership members) {
         try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(2, 5))) {
             PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);

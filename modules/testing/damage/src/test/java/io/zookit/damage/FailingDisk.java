@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The real file system, with blocks whose reads fail. A file that is replaced has no bad block. */
-final class FailingDisk implements DiskCalls {
+class FailingDisk implements DiskCalls {
     private static final int BLOCK_BYTES = 512;
 
     private final RealDisk disk = new RealDisk(true);

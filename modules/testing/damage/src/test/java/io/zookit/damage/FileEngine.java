@@ -1,10 +1,14 @@
 package io.zookit.damage;
 
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFile;
+import io.zookit.disk.RealDisk;
 import io.zookit.spi.storage.BlobStore;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.CorruptStorageException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,13 +25,23 @@ final class FileEngine implements ByteStorage {
     /** A directory with this file can be opened and read, but not written. */
     static final String FAILS_TO_WRITE = "fails-to-write";
 
+    private final DiskCalls disk;
     private Store data;
     private Store log;
 
+    FileEngine() {
+        this(new RealDisk(false));
+    }
+
+    /** @param disk lists, reads and deletes the blobs */
+    FileEngine(DiskCalls disk) {
+        this.disk = disk;
+    }
+
     @Override
     public void open(Path dataDirectory, Path logDirectory) {
-        data = new Store(dataDirectory);
-        log = new Store(logDirectory);
+        data = new Store(disk, dataDirectory);
+        log = new Store(disk, logDirectory);
         data.failIf(FAILS_TO_OPEN);
         log.failIf(FAILS_TO_OPEN);
     }
@@ -60,7 +74,7 @@ final class FileEngine implements ByteStorage {
     @Override
     public void close() {}
 
-    private record Store(Path directory) implements BlobStore {
+    private record Store(DiskCalls disk, Path directory) implements BlobStore {
         void failIf(String marker) {
             if (Files.exists(directory.resolve(marker))) {
                 throw new CorruptStorageException("a page in " + directory + " fails its checksum");
@@ -68,8 +82,8 @@ final class FileEngine implements ByteStorage {
         }
 
         @Override
-        public List<String> names() {
-            return List.of(directory.toFile().list());
+        public List<String> names() throws IOException {
+            return disk.list(directory);
         }
 
         @Override
@@ -95,11 +109,9 @@ final class FileEngine implements ByteStorage {
             if (offset >= length(name)) {
                 return new byte[0];
             }
-            try (RandomAccessFile file =
-                    new RandomAccessFile(directory.resolve(name).toFile(), "r")) {
+            try (DiskFile file = disk.open(directory.resolve(name), DiskCalls.Access.READ)) {
                 byte[] part = new byte[8_192];
-                file.seek(offset);
-                return Arrays.copyOf(part, file.read(part));
+                return Arrays.copyOf(part, file.read(ByteBuffer.wrap(part), offset));
             }
         }
 
@@ -113,7 +125,9 @@ final class FileEngine implements ByteStorage {
 
         @Override
         public void delete(String name) throws IOException {
-            Files.deleteIfExists(directory.resolve(name));
+            if (Files.exists(directory.resolve(name))) {
+                disk.delete(directory.resolve(name));
+            }
         }
     }
 }

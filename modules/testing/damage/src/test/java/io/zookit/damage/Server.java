@@ -6,6 +6,7 @@ import io.zookit.cli.ToolRun;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.config.Config;
+import io.zookit.disk.DiskCalls;
 import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
@@ -43,7 +44,7 @@ final class Server implements AutoCloseable {
     final Path dataDir;
     final int port = Ports.free();
     final FailingDisk disk = new FailingDisk();
-    private final PluginSource plugins = StoragePlugins.on(disk);
+    private PluginSource plugins = StoragePlugins.on(disk);
     private final Path configFile;
     private final Map<String, String> settings = new LinkedHashMap<>();
     private @Nullable ZookitServer running;
@@ -66,6 +67,12 @@ final class Server implements AutoCloseable {
                                 directory.resolve("keys"), Base64.getEncoder().encodeToString(new byte[32])))
                 .set("4lw.commands.whitelist", "*")
                 .set("tickTime", 2_000);
+    }
+
+    /** Replaces {@link #disk} from the next start on. */
+    Server on(DiskCalls other) {
+        plugins = StoragePlugins.on(other);
+        return this;
     }
 
     /** Sets a key for the next start, or removes it if the value is null. */

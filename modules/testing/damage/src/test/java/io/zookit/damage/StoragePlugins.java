@@ -2,6 +2,7 @@ package io.zookit.damage;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskStorageProvider;
+import io.zookit.disk.RealDisk;
 import io.zookit.kernel.PluginSource;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.PluginProvider;
@@ -34,7 +35,7 @@ final class StoragePlugins {
     private StoragePlugins() {}
 
     static PluginSource on(DiskCalls disk) {
-        List<PluginProvider<?>> storages = new ArrayList<>(List.of(new Engine(), new Wrapper()));
+        List<PluginProvider<?>> storages = new ArrayList<>(List.of(new Engine(disk), new Wrapper()));
         for (StorageProvider provider :
                 ServiceLoader.load(StorageProvider.class, StoragePlugins.class.getClassLoader())) {
             storages.add(provider instanceof DiskStorageProvider onDisk ? new OnDisk(onDisk, disk) : provider);
@@ -59,7 +60,7 @@ final class StoragePlugins {
         }
     }
 
-    private static final class Engine implements ByteStorageProvider {
+    private record Engine(DiskCalls disk) implements ByteStorageProvider {
         @Override
         public String id() {
             return FileEngine.ID;
@@ -67,7 +68,7 @@ final class StoragePlugins {
 
         @Override
         public ByteStorage byteStorage(PluginContext context) {
-            return new FileEngine();
+            return new FileEngine(disk instanceof CountingDisk ? disk : new RealDisk(false));
         }
     }
 

@@ -9,6 +9,7 @@ import io.zookit.disk.RetiredLog;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.internal.LogFailure;
 import io.zookit.disk.internal.LogFiles;
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A file gets its final name only after its header and first entries are synced.
  *   <li>The previous file is finished and synced before the new file gets its final name.
- *   <li>Files are deleted one at a time, and each deletion is durable before the next starts.
+ *   <li>A truncation deletes files one at a time, and each deletion is durable before the next starts.
  *   <li>After a failed write, fsync, truncation or retirement, all further writes are rejected.
  * </ul>
  */
@@ -125,7 +126,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         }
         long from = unbrokenFrom;
         if (from == NOT_KNOWN) {
-            from = new LogGaps(disk, links).unbrokenFrom(files.all());
+            from = new LogGaps(disk, links).unbrokenFrom(files.all(), OldFiles.purgeableZxid(snapshots));
             from = from == 0 ? lastZxid : from;
             unbrokenFrom = from;
         }

@@ -90,7 +90,7 @@ final class FileLogReader implements LogReader {
     }
 
     private @Nullable LogCursor openFirst() {
-        LogFile first = log.first(candidate -> missing.noneBetween(afterZxid, candidate.firstZxid()));
+        LogFile first = log.first(afterZxid, candidate -> missing.noneBetween(afterZxid, candidate.firstZxid()));
         return first == null ? null : open(first);
     }
 
@@ -102,7 +102,7 @@ final class FileLogReader implements LogReader {
             DiskFile opened = disk.open(next.path(), DiskCalls.Access.READ);
             file = opened;
             length = opened.length();
-            hasHeader = LogEnd.hasHeader(opened);
+            hasHeader = LogEnd.hasHeader(opened) || (next.mayBeBlank() && LogEnd.isBlank(opened));
             if (!hasHeader && afterZxid < next.firstZxid()) {
                 throw LogEnd.noHeader(next.path());
             }

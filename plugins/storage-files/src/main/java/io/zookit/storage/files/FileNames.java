@@ -2,14 +2,14 @@ package io.zookit.storage.files;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Builds and parses file names. A name consists of a prefix, a dot, a zxid in hexadecimal without leading zeros and,
@@ -19,8 +19,6 @@ import java.util.regex.Pattern;
 final class FileNames {
     static final String LOG = "log";
     static final String SNAPSHOT = "snapshot";
-
-    private static final Pattern FORM = Pattern.compile("([a-z]+)\\.([0-9a-fA-F]{1,16})(\\.gz|\\.snappy)?");
 
     /**
      * A file name that contains a zxid.
@@ -44,15 +42,17 @@ final class FileNames {
      */
     static List<Numbered> list(DiskCalls disk, Path directory, String word) {
         List<Numbered> files = new ArrayList<>();
+        String prefix = word + ".";
         try {
             for (String name : disk.list(directory)) {
-                Matcher form = FORM.matcher(name);
-                if (!name.startsWith(word) || !form.matches()) {
+                // The directory log.00 keeps ZooKeeper from starting without the data in version-2/mapdb-1.
+                if (!name.startsWith(prefix) || name.equals("log.00")) {
                     continue;
                 }
-                String packing = form.group(3) == null ? "" : form.group(3);
-                if (form.group(1).equals(word) && (packing.isEmpty() || word.equals(SNAPSHOT))) {
-                    files.add(new Numbered(name, Long.parseUnsignedLong(form.group(2), 16), packing));
+                String packing = word.equals(SNAPSHOT) ? packingOf(name) : "";
+                int end = name.length() - packing.length();
+                if (OldFiles.isZxid(name, prefix.length(), end)) {
+                    files.add(new Numbered(name, HexFormat.fromHexDigitsToLong(name, prefix.length(), end), packing));
                 }
             }
         } catch (IOException e) {
@@ -60,5 +60,12 @@ final class FileNames {
         }
         files.sort(Comparator.comparingLong(Numbered::zxid).thenComparing(Numbered::packing));
         return files;
+    }
+
+    private static String packingOf(String name) {
+        if (name.endsWith(SnapshotFiles.GZIP)) {
+            return SnapshotFiles.GZIP;
+        }
+        return name.endsWith(SnapshotFiles.SNAPPY) ? SnapshotFiles.SNAPPY : "";
     }
 }

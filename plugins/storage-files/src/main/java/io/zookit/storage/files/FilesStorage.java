@@ -33,6 +33,9 @@ final class FilesStorage extends StorageOnDisk {
     private final String packing;
     private final ServerClock clock;
 
+    /** The store of the open storage, which shares its listing with the inventory. */
+    private volatile SnapshotFiles snapshots;
+
     /**
      * Creates the storage without opening it.
      *
@@ -53,6 +56,7 @@ final class FilesStorage extends StorageOnDisk {
         this.options = options;
         this.packing = packing;
         this.clock = clock;
+        this.snapshots = new SnapshotFiles(disk, archive.data(), packing);
     }
 
     @Override
@@ -82,7 +86,8 @@ final class FilesStorage extends StorageOnDisk {
                 disk,
                 () -> findFiles(archive.data(), archive.log()).log(),
                 archive.retired(),
-                new SnapshotFiles(disk, archive.data(), packing)::paths));
+                zxid -> snapshots.paths(zxid),
+                zxid -> snapshots.deleteFiles(zxid)));
     }
 
     @Override
@@ -103,7 +108,7 @@ final class FilesStorage extends StorageOnDisk {
             refuseStrays(logs, FileNames.SNAPSHOT, "dataDir", data);
         }
         directories.removeUnfinished();
-        SnapshotFiles snapshots = new SnapshotFiles(disk, data, packing);
+        snapshots = new SnapshotFiles(disk, data, packing);
         LogRecovery.Found found = new LogRecovery(disk, logs, snapshots, repairs).recover();
         ValueFiles values = new ValueFiles(disk, data, EPOCHS);
         FileLog log = directories.closing(new FileLog(

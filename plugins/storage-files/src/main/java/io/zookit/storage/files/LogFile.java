@@ -12,6 +12,7 @@ final class LogFile implements LogFiles.Metadata {
     private final LogIndex index = new LogIndex();
     private volatile long end;
     private volatile boolean damaged;
+    private volatile boolean mayBeBlank;
 
     private LogFile(Path path, long firstZxid, long end) {
         this.path = path;
@@ -47,6 +48,15 @@ final class LogFile implements LogFiles.Metadata {
 
     void markDamaged() {
         damaged = true;
+    }
+
+    /** Returns whether this is an old file that recovery has not opened. A crash of Apache ZooKeeper may have left it blank. */
+    boolean mayBeBlank() {
+        return mayBeBlank;
+    }
+
+    void markUnopened() {
+        mayBeBlank = true;
     }
 
     boolean endIsKnown() {

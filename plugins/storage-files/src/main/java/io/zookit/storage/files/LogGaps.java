@@ -3,6 +3,7 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -25,6 +26,9 @@ final class LogGaps {
      * should receive a snapshot instead of the log.
      */
     private static final long SCAN_BYTES_MAX = 256L << 20;
+
+    /** The same limit once the search has reached files that a purge would delete. */
+    private static final long OLD_BYTES_MAX = 16L << 20;
 
     private final DiskCalls disk;
     private final LogLinks links;
@@ -49,11 +53,15 @@ final class LogGaps {
      * {@link io.zookit.spi.storage.TransactionLog#unbrokenFrom}, or 0 if the newest file is damaged.
      *
      * @param files the log files, oldest first
+     * @param purgeableZxid see {@link OldFiles#purgeableZxid}
      */
-    long unbrokenFrom(List<LogFile> files) {
+    long unbrokenFrom(List<LogFile> files, long purgeableZxid) {
         long from = 0;
         long bytes = 0;
         for (int i = files.size() - 1; i >= 0 && bytes < SCAN_BYTES_MAX; i--) {
+            if (from != 0 && from <= purgeableZxid && (bytes >= OLD_BYTES_MAX || files.size() - i > OldFiles.FEW)) {
+                break;
+            }
             Span span;
             try {
                 span = read(files.get(i));

@@ -17,8 +17,8 @@ final class LogIndex {
 
     private static final Place BEGINNING = new Place(Long.MIN_VALUE, LogFormat.HEADER_BYTES);
 
-    private long[] zxids = new long[16];
-    private long[] offsets = new long[16];
+    private long[] zxids = new long[1];
+    private long[] offsets = new long[1];
     private int size;
     private long end = Long.MAX_VALUE;
 

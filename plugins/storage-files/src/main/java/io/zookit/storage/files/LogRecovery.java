@@ -5,6 +5,7 @@ import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -46,7 +48,7 @@ final class LogRecovery {
     }
 
     /**
-     * Scans the newest file and reads the headers of the others.
+     * Scans the newest file and reads the headers of the other recent ones.
      *
      * @throws CorruptStorageException if data that may have been acknowledged is corrupt
      */
@@ -54,15 +56,21 @@ final class LogRecovery {
         List<LogFile> files = new ArrayList<>();
         long lastZxid = 0;
         List<FileNames.Numbered> names = FileNames.list(disk, directory, FileNames.LOG);
+        int old = OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
             Path path = directory.resolve(names.get(i).name());
             LogFile log = LogFile.unread(path, names.get(i).zxid());
             boolean isNewest = files.isEmpty();
+            if (i < old && !isNewest) {
+                log.markUnopened();
+                files.add(log);
+                continue;
+            }
             try (DiskFile file = disk.open(path, isNewest ? DiskCalls.Access.WRITE : DiskCalls.Access.READ)) {
                 if (!LogEnd.hasHeader(file) && LogEnd.isBlank(file) && mayBeApaches(names.subList(0, i))) {
                     remove(path);
                 } else if (!isNewest) {
-                    files.add(0, log);
+                    files.add(log);
                 } else {
                     LogCursor cursor = readToEnd(file, log);
                     if (cursor.offset() == LogFormat.HEADER_BYTES) {
@@ -79,9 +87,10 @@ final class LogRecovery {
                 }
                 // Like a corrupt older file, it is reported when its records are needed.
                 log.markDamaged();
-                files.add(0, log);
+                files.add(log);
             }
         }
+        Collections.reverse(files);
         return new Found(List.copyOf(files), lastZxid);
     }
 

@@ -3,9 +3,9 @@ package io.zookit.storage.files;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
-import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.UnfinishedFiles;
+import io.zookit.disk.internal.SnapshotListing;
 import io.zookit.model.Acl;
 import io.zookit.snapshot.SnapshotFormatException;
 import io.zookit.snapshot.SnapshotInput;
@@ -16,8 +16,6 @@ import io.zookit.spi.storage.StorageException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.ZipException;
@@ -36,6 +34,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;
     private final String packing;
+    private final SnapshotListing listing;
     /**
      * The ACLs of the last snapshot written or the first one read. The next snapshot probably has the same ACLs, so its
      * ACL table starts with them.
@@ -51,54 +50,34 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         this.disk = disk;
         this.directory = directory;
         this.packing = packing;
+        this.listing = new SnapshotListing(disk, directory, () -> files().stream()
+                .map(file -> new SnapshotListing.Name(file.name(), file.zxid()))
+                .toList());
     }
 
     @Override
     public List<Long> zxids() {
-        List<Long> zxids = new ArrayList<>();
-        for (FileNames.Numbered file : files()) {
-            if (!zxids.contains(file.zxid())) {
-                zxids.add(file.zxid());
-            }
-        }
-        Collections.reverse(zxids);
-        return zxids;
+        return listing.zxids();
     }
 
     @Override
     public long completedMillis(long zxid) {
-        List<FileNames.Numbered> found = files(zxid);
-        if (found.isEmpty()) {
-            return -1;
-        }
-        Path path = directory.resolve(found.get(0).name());
-        try {
-            return disk.writtenMillis(path);
-        } catch (IOException e) {
-            throw DiskFailure.ofRead("read", path, e);
-        }
+        return listing.completedMillis(zxid);
     }
 
     private List<FileNames.Numbered> files() {
         return FileNames.list(disk, directory, FileNames.SNAPSHOT);
     }
 
-    /**
-     * Returns the snapshot files with the given zxid, which differ only in compression. The first one in the list is
-     * used; an uncompressed file sorts first.
-     */
-    private List<FileNames.Numbered> files(long zxid) {
-        return files().stream().filter(file -> file.zxid() == zxid).toList();
-    }
-
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
         // If a snapshot with this zxid exists, overwrite it under its current name instead of adding a second file with
         // another compression suffix.
-        List<FileNames.Numbered> before = files(zxid);
+        List<Path> before = paths(zxid);
         String name = before.isEmpty()
                 ? FileNames.of(FileNames.SNAPSHOT, zxid) + packing
-                : before.get(0).name();
+                : String.valueOf(before.get(0).getFileName());
+        listing.expect(new SnapshotListing.Name(name, zxid));
         return new SnapshotFileWriter(disk, directory.resolve(name), zxid, lists, this::remember, whenOver);
     }
 
@@ -145,13 +124,13 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected void readFile(long zxid, SnapshotSink sink) {
-        List<FileNames.Numbered> found = files(zxid);
+        List<Path> found = paths(zxid);
         if (found.isEmpty()) {
             throw new StorageException(directory + " has no snapshot " + FileNames.of(FileNames.SNAPSHOT, zxid), null);
         }
-        Path path = directory.resolve(found.get(0).name());
+        Path path = found.get(0);
         AclRecordingSink listed = lists.isEmpty() ? new AclRecordingSink(sink) : null;
-        new SnapshotFileReader(disk, path, found.get(0).zxid()).read(listed == null ? sink : listed);
+        new SnapshotFileReader(disk, path, zxid).read(listed == null ? sink : listed);
         if (listed != null) {
             remember(listed.lists());
         }
@@ -159,11 +138,11 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected void deleteFiles(long zxid) {
-        paths(zxid).forEach(path -> PurgedFiles.delete(disk, path));
+        listing.delete(zxid);
     }
 
-    /** Returns all files of a snapshot. */
+    /** Returns the files of a snapshot, which differ only in compression. The first is used; an uncompressed one sorts first. */
     List<Path> paths(long zxid) {
-        return files(zxid).stream().map(file -> directory.resolve(file.name())).toList();
+        return listing.paths(zxid);
     }
 }

@@ -2,13 +2,15 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Locale;
 
 /**
  * Builds and parses file names. A name is a prefix that ends with a dot, followed by a zxid in 16 hexadecimal digits,
@@ -19,7 +21,6 @@ final class FileNames {
     static final String SNAPSHOT = "snapshot.";
 
     private static final int DIGITS = 16;
-    private static final Pattern ZXID = Pattern.compile("[0-9a-f]{16}");
 
     private FileNames() {}
 
@@ -38,8 +39,10 @@ final class FileNames {
         try {
             for (String name : disk.list(directory)) {
                 if (name.startsWith(prefix)
-                        && ZXID.matcher(name.substring(prefix.length())).matches()) {
-                    zxids.add(Long.parseUnsignedLong(name.substring(prefix.length()), 16));
+                        && name.length() == prefix.length() + DIGITS
+                        && OldFiles.isZxid(name, prefix.length(), name.length())
+                        && name.equals(name.toLowerCase(Locale.ROOT))) {
+                    zxids.add(HexFormat.fromHexDigitsToLong(name, prefix.length(), name.length()));
                 }
             }
         } catch (IOException e) {

@@ -5,16 +5,17 @@ import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.ReadOnlyDisk;
+import io.zookit.disk.SnapshotsOnDisk;
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.spi.storage.UnreadableStorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,24 +54,23 @@ final class LogRecovery {
 
     private final DiskCalls disk;
     private final Path directory;
-    private final LongSupplier snapshotZxid;
+    private final SnapshotStore snapshots;
     private final List<String> repairs;
 
     /**
      * Creates the recovery for a log directory.
      *
-     * @param snapshotZxid supplies the zxid of the newest snapshot
      * @param repairs receives one message per repair
      */
-    LogRecovery(DiskCalls disk, Path directory, LongSupplier snapshotZxid, List<String> repairs) {
-        this.snapshotZxid = snapshotZxid;
+    LogRecovery(DiskCalls disk, Path directory, SnapshotStore snapshots, List<String> repairs) {
+        this.snapshots = snapshots;
         this.disk = disk;
         this.directory = directory;
         this.repairs = repairs;
     }
 
     /**
-     * Reads the headers of all segments and scans the last segment completely.
+     * Reads the headers of the recent segments and scans the last segment completely.
      *
      * @throws CorruptStorageException if synced data is corrupt or missing
      */
@@ -103,33 +103,20 @@ final class LogRecovery {
         LogSegment empty = segments.get(segments.size() - 1);
         if (segments.size() > 1) {
             scan(segments.get(segments.size() - 2), empty);
-        } else if (empty.header().previousSegment() != 0 && empty.previousZxid() > snapshotZxid.getAsLong()) {
+        } else if (empty.header().previousSegment() != 0
+                && empty.previousZxid() > SnapshotsOnDisk.newestZxid(snapshots)) {
             throw missingBefore(empty);
         }
     }
 
     private List<LogSegment> readHeaders() {
+        List<Long> zxids = FileNames.zxids(disk, directory, FileNames.LOG);
         List<LogSegment> segments = new ArrayList<>();
-        for (long zxid : FileNames.zxids(disk, directory, FileNames.LOG)) {
-            Path path = directory.resolve(FileNames.of(FileNames.LOG, zxid));
-            try {
-                segments.add(readHeader(path, zxid));
-            } catch (CorruptStorageException | UnreadableStorageException damaged) {
-                segments.add(new LogSegment(path, zxid, damaged));
-            }
+        for (long zxid : zxids) {
+            segments.add(new LogSegment(disk, directory.resolve(FileNames.of(FileNames.LOG, zxid)), zxid));
         }
+        segments.subList(OldFiles.count(zxids, snapshots), segments.size()).forEach(LogSegment::load);
         return segments;
-    }
-
-    private LogSegment readHeader(Path path, long zxid) {
-        DiskVolume volume = DiskVolume.open(disk, path, DiskCalls.Access.READ);
-        try {
-            LogSegment segment = new LogSegment(path, SegmentHeader.read(volume, zxid), volume.length());
-            segment.unverified(true);
-            return segment;
-        } finally {
-            volume.close();
-        }
     }
 
     /**
@@ -198,7 +185,8 @@ final class LogRecovery {
                 segment,
                 cursor.offset(),
                 cursor.problem() + ", but the valid frame at offset " + witnessOffset + " shows that it was synced");
-        if (!cursor.resynchronize(length) || cursor.previousZxid() > Math.max(lastZxid, snapshotZxid.getAsLong())) {
+        if (!cursor.resynchronize(length)
+                || cursor.previousZxid() > Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots))) {
             throw damage;
         }
         segment.damaged(damage);
@@ -233,7 +221,8 @@ final class LogRecovery {
 
     /** Checks that a frame follows the last record, and indexes it. */
     private void follow(LogSegment segment, FrameCursor cursor, long lastZxid) {
-        boolean skips = cursor.previousZxid() > lastZxid && cursor.previousZxid() <= snapshotZxid.getAsLong();
+        boolean skips =
+                cursor.previousZxid() > lastZxid && cursor.previousZxid() <= SnapshotsOnDisk.newestZxid(snapshots);
         boolean hasRecords = cursor.previousZxid() >= segment.firstZxid();
         if (cursor.previousZxid() != lastZxid && !skips) {
             throw damaged(

@@ -1,9 +1,11 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.disk.DiskCalls;
 import io.zookit.disk.internal.LogFiles;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class LogSegment implements LogFiles.Metadata {
     private final Path path;
     private final long firstZxid;
-    private final @Nullable SegmentHeader header;
+    private volatile @Nullable SegmentHeader header;
     private final SegmentIndex index = new SegmentIndex();
     private volatile long readableEnd;
     private volatile long gapEnd;
     private volatile @Nullable StorageException damage;
     private volatile boolean unverified;
+
+    /** The disk from which the header has yet to be read. */
+    private volatile @Nullable DiskCalls unloaded;
 
     /**
      * Creates the view of a segment file.
@@ -32,12 +37,43 @@ final class LogSegment implements LogFiles.Metadata {
         this.readableEnd = readableEnd;
     }
 
-    /** Creates the view of a file whose header is damaged. It cannot be read, but is purged like any other. */
-    LogSegment(Path path, long firstZxid, StorageException damage) {
+    /** Creates the view of an existing file. Its header is read on first use. */
+    LogSegment(DiskCalls disk, Path path, long firstZxid) {
         this.path = path;
         this.firstZxid = firstZxid;
-        this.header = null;
-        this.damage = damage;
+        this.unloaded = disk;
+        this.unverified = true;
+    }
+
+    boolean isLoaded() {
+        return unloaded == null;
+    }
+
+    /** Reads the header once. A file with a damaged header cannot be read, but is purged like any other. */
+    synchronized void load() {
+        DiskCalls disk = unloaded;
+        if (disk == null) {
+            return;
+        }
+        try (DiskVolume volume = DiskVolume.open(disk, path, DiskCalls.Access.READ)) {
+            readableEnd = volume.length();
+            header = SegmentHeader.read(volume, firstZxid);
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
+            damage = damaged;
+        }
+        unloaded = null;
+    }
+
+    private @Nullable SegmentHeader headerIfIntact() {
+        try {
+            load();
+        } catch (StorageException failure) {
+            if (!(failure.getCause() instanceof NoSuchFileException purged)) {
+                throw failure;
+            }
+            damage = new CorruptStorageException(path + " is missing", purged);
+        }
+        return header;
     }
 
     @Override
@@ -47,19 +83,21 @@ final class LogSegment implements LogFiles.Metadata {
 
     /** Returns the header, or throws a {@link StorageException} if it is damaged. */
     SegmentHeader header() {
-        if (header == null) {
+        SegmentHeader intact = headerIfIntact();
+        if (intact == null) {
             StorageException found = Objects.requireNonNull(damage);
             String message = String.valueOf(found.getMessage());
             throw found instanceof UnreadableStorageException
                     ? new UnreadableStorageException(message, found.getCause())
                     : new CorruptStorageException(message);
         }
-        return header;
+        return intact;
     }
 
     /** Returns the zxid of the record before this segment, or 0 if there is none or the header is corrupt. */
     long previousZxid() {
-        return header == null ? 0 : header.previousZxid();
+        SegmentHeader intact = headerIfIntact();
+        return intact == null ? 0 : intact.previousZxid();
     }
 
     /** Returns whether earlier segments provably have no record after a zxid. */

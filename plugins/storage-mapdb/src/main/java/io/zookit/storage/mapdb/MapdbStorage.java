@@ -5,7 +5,6 @@ import io.zookit.disk.DiskInventory;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.RetiredLog;
-import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.StorageDirectories;
 import io.zookit.disk.StorageOnDisk;
 import io.zookit.disk.ValueFiles;
@@ -41,6 +40,9 @@ final class MapdbStorage extends StorageOnDisk {
     private final Function<Path, SpareSegments> spares;
     private @Nullable SpareSegments source;
 
+    /** The store of the open storage, which shares its listing with the inventory. */
+    private volatile SnapshotFiles snapshots;
+
     /**
      * Creates the storage without opening it.
      *
@@ -73,6 +75,7 @@ final class MapdbStorage extends StorageOnDisk {
         this.threads = threads;
         this.random = new SplittableRandom(seed);
         this.spares = spares;
+        this.snapshots = new SnapshotFiles(disk, archive.data());
     }
 
     @Override
@@ -102,12 +105,13 @@ final class MapdbStorage extends StorageOnDisk {
 
     @Override
     public Optional<StorageInventory> inventory() {
-        SnapshotFiles snapshots = new SnapshotFiles(disk, archive.data());
+
         return Optional.of(new DiskInventory(
                 disk,
                 () -> findFiles(archive.data(), archive.log()).log(),
                 archive.retired(),
-                zxid -> List.of(snapshots.path(zxid))));
+                zxid -> List.of(snapshots.path(zxid)),
+                zxid -> snapshots.deleteFiles(zxid)));
     }
 
     @Override
@@ -126,24 +130,21 @@ final class MapdbStorage extends StorageOnDisk {
             refuseMisplaced(FileNames.SNAPSHOT, directories.log(), "dataDir", directories.data());
         }
         directories.removeUnfinished();
-        LogRecovery recovery = new LogRecovery(
-                disk,
-                directories.log(),
-                () -> SnapshotsOnDisk.newestZxid(new SnapshotFiles(disk, directories.data())),
-                repairs);
+        ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
+        snapshots = new SnapshotFiles(
+                disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid(), threads);
+        LogRecovery recovery = new LogRecovery(disk, directories.log(), snapshots, repairs);
         LogRecovery.Found found = recovery.recover();
         SegmentTail tail = found.tail();
         if (tail != null) {
             directories.closing(tail::close);
         }
-        ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
+
         SnapshotFormat.stored(values, repairs::add);
-        if (FileNames.zxids(disk, directories.log(), FileNames.LOG).isEmpty()
-                && FileNames.zxids(disk, directories.data(), FileNames.SNAPSHOT).isEmpty()) {
+        if (found.segments().isEmpty() && snapshots.zxids().isEmpty()) {
             initialFormat.initialize(values);
         }
-        SnapshotFiles snapshots = new SnapshotFiles(
-                disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid(), threads);
+
         SnapshotGap gap = new SnapshotGap(snapshots, values, found.lastZxid(), repairs);
         SpareSegments opened = directories.closing(spares.apply(directories.log()));
         source = opened;

@@ -21,7 +21,8 @@ final class SegmentGaps {
     static long unbrokenFrom(DiskCalls disk, List<LogSegment> all, long lastZxid) {
         long from = all.isEmpty() ? 0 : lastZxid;
         long bytes = 0;
-        for (int i = all.size() - 1; i >= 0; i--) {
+        // Startup has not read the headers of old segments. A learner that is so far behind gets a snapshot.
+        for (int i = all.size() - 1; i >= 0 && all.get(i).isLoaded(); i--) {
             LogSegment segment = all.get(i);
             if (i < all.size() - 1) {
                 LogSegment next = all.get(i + 1);

@@ -10,8 +10,8 @@ final class SegmentIndex {
     // The minimum distance between indexed frames. It equals the size of a cursor's read window.
     private static final long STEP_BYTES = 64 * 1024;
 
-    private long[] zxids = new long[16];
-    private long[] offsets = new long[16];
+    private long[] zxids = new long[1];
+    private long[] offsets = new long[1];
     private int size;
 
     /** Adds a frame to the index if it starts at least one step after the last indexed frame. */

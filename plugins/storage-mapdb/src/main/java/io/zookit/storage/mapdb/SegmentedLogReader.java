@@ -70,7 +70,7 @@ final class SegmentedLogReader implements LogReader {
     }
 
     private @Nullable FrameCursor openFirst() {
-        LogSegment first = log.first(candidate -> candidate.continues(afterZxid));
+        LogSegment first = log.first(afterZxid, candidate -> candidate.continues(afterZxid));
         return first == null ? null : open(first, first.index().startFor(afterZxid));
     }
 

@@ -1,14 +1,11 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.DiskFailure;
-import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.SnapshotsOnDisk;
+import io.zookit.disk.internal.SnapshotListing;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
@@ -21,6 +18,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     private final Supplier<SnapshotFormat> format;
     private final LongSupplier loggedZxid;
     private final ThreadFactory threads;
+    private final SnapshotListing listing;
 
     SnapshotFiles(DiskCalls disk, Path directory) {
         this(disk, directory, () -> SnapshotFormat.RECORDS, () -> 0, Thread::new);
@@ -38,26 +36,25 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         this.loggedZxid = loggedZxid;
         this.disk = disk;
         this.directory = directory;
+        this.listing =
+                new SnapshotListing(disk, directory, () -> FileNames.zxids(disk, directory, FileNames.SNAPSHOT).stream()
+                        .map(SnapshotFiles::name)
+                        .toList());
     }
 
     @Override
     public List<Long> zxids() {
-        List<Long> zxids = FileNames.zxids(disk, directory, FileNames.SNAPSHOT);
-        Collections.reverse(zxids);
-        return zxids;
+        return listing.zxids();
     }
 
     @Override
     public long completedMillis(long zxid) {
-        try {
-            return zxids().contains(zxid) ? disk.writtenMillis(path(zxid)) : -1;
-        } catch (IOException e) {
-            throw DiskFailure.ofRead("read", path(zxid), e);
-        }
+        return listing.completedMillis(zxid);
     }
 
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
+        listing.expect(name(zxid));
         return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), loggedZxid, threads, whenOver);
     }
 
@@ -73,10 +70,14 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     @Override
     protected void deleteFiles(long zxid) {
-        PurgedFiles.delete(disk, path(zxid));
+        listing.delete(zxid);
     }
 
     Path path(long zxid) {
-        return directory.resolve(FileNames.of(FileNames.SNAPSHOT, zxid));
+        return directory.resolve(name(zxid).text());
+    }
+
+    private static SnapshotListing.Name name(long zxid) {
+        return new SnapshotListing.Name(FileNames.of(FileNames.SNAPSHOT, zxid), zxid);
     }
 }

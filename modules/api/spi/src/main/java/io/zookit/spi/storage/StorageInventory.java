@@ -23,7 +23,7 @@ public interface StorageInventory {
     /** Returns the size of a snapshot in bytes, or 0 if it does not exist. */
     long snapshotBytes(long zxid);
 
-    /** Durably deletes a snapshot, if it exists. */
+    /** Deletes a snapshot, if it exists. In a large backlog of old snapshots, that need not be durable. */
     void deleteSnapshot(long zxid);
 
     /**

@@ -233,10 +233,25 @@ public final class SessionTracker implements TimedTask {
                 return;
             }
             expire(session, "Session");
-        } else if (state.pending().ephemerals(sessionId).isEmpty()) {
+        } else if (!hasDeletableOrphans(sessionId)) {
             return;
         }
         propose.propose(propose.nextHeader(sessionId, 0), CloseSessionOperation.end(state.pending(), sessionId));
+    }
+
+    /** A znode with children was never ephemeral, so its owner is not a session. ZooKeeper 3.5.3 stored TTL znodes that way. */
+    private boolean hasDeletableOrphans(long owner) {
+        List<String> paths = state.pending().ephemerals(owner);
+        for (String path : paths) {
+            if (CloseSessionOperation.hasChildren(state.pending(), path)) {
+                LOG.warn(
+                        "Keeping the znodes of the unknown session 0x{}, because {} has children. They may be TTL znodes of ZooKeeper 3.5.3; delete them and create them again",
+                        Long.toHexString(owner),
+                        path);
+                return false;
+            }
+        }
+        return !paths.isEmpty();
     }
 
     private void expire(Session<ClientConnection> session, String kind) {

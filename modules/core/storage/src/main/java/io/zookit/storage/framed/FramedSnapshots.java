@@ -16,9 +16,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Stores each snapshot as a blob {@code snapshot.ZXID.MILLIS}, with one frame for each chunk. A value names the blob that is
@@ -38,6 +41,9 @@ final class FramedSnapshots implements SnapshotStore {
 
     /** The name of the blob that is being written or was abandoned, or empty. */
     private volatile String unfinished = "";
+
+    /** The blobs of each snapshot at the last listing, oldest first, so that a lookup needs no listing. */
+    private final Map<Long, List<Blob>> listed = new HashMap<>();
 
     /** One blob. Of several with the same zxid, the latest is the snapshot. */
     private record Blob(String name, long zxid, long millis) {}
@@ -69,18 +75,33 @@ final class FramedSnapshots implements SnapshotStore {
     }
 
     /** Returns the complete blobs, oldest first. */
-    private List<Blob> complete() {
+    private synchronized List<Blob> complete() {
         String before = unfinished;
-        return blobs.list(PREFIX, NAME).stream()
+        List<Blob> all = blobs.list(PREFIX, NAME).stream()
                 .filter(name -> !name.group().equals(before) && !name.group().equals(unfinished))
                 .map(name -> new Blob(
                         name.group(), Long.parseUnsignedLong(name.group(1), 16), Long.parseLong(name.group(2))))
                 .sorted(Comparator.comparingLong(Blob::zxid).thenComparingLong(Blob::millis))
                 .toList();
+        listed.clear();
+        listed.putAll(all.stream().collect(Collectors.groupingBy(Blob::zxid)));
+        return all;
+    }
+
+    private synchronized List<Blob> blobsOf(long zxid) {
+        return listed.getOrDefault(zxid, List.of());
+    }
+
+    private synchronized void forget(Blob deleted) {
+        listed.put(
+                deleted.zxid(),
+                blobsOf(deleted.zxid()).stream()
+                        .filter(blob -> !blob.name().equals(deleted.name()))
+                        .toList());
     }
 
     private Optional<Blob> find(long zxid) {
-        return complete().stream().filter(blob -> blob.zxid() == zxid).reduce((earlier, later) -> later);
+        return blobsOf(zxid).stream().reduce((earlier, later) -> later);
     }
 
     @Override
@@ -156,7 +177,10 @@ final class FramedSnapshots implements SnapshotStore {
         // An earlier release ignores tombstones, and would recover from such a snapshot.
         List<Blob> newestFirst = new ArrayList<>(complete());
         Collections.reverse(newestFirst);
-        newestFirst.stream().filter(blob -> blob.zxid() > zxid).forEach(blob -> blobs.delete(blob.name()));
+        newestFirst.stream().filter(blob -> blob.zxid() > zxid).forEach(blob -> {
+            blobs.delete(blob.name());
+            forget(blob);
+        });
         return true;
     }
 
@@ -169,9 +193,10 @@ final class FramedSnapshots implements SnapshotStore {
     }
 
     private void deleteBefore(long zxid, long millis) {
-        for (Blob blob : complete()) {
-            if (blob.zxid() == zxid && blob.millis() < millis) {
+        for (Blob blob : blobsOf(zxid)) {
+            if (blob.millis() < millis) {
                 blobs.purge(blob.name());
+                forget(blob);
             }
         }
     }
@@ -205,6 +230,7 @@ final class FramedSnapshots implements SnapshotStore {
             blobs.sync(blob.name());
             markUnfinished("");
             ended = true;
+            var unused = FramedSnapshots.this.complete();
             deleteBefore(blob.zxid(), blob.millis());
         }
 

@@ -1,11 +1,16 @@
 package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFailure;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,24 +24,42 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogFileSequence<F extends LogFiles.Metadata>(
         DiskCalls disk, Supplier<List<F>> files, Consumer<F> whenPurged) {
-    /** Returns the newest file at which the read can start, or else the oldest one. */
-    public @Nullable F first(Predicate<F> canStart) {
-        return files.get().stream()
-                .reduce((older, newer) -> canStart.test(newer) ? newer : older)
-                .orElse(null);
+    /**
+     * Returns the file at which a read of the records after a zxid starts.
+     *
+     * @param canStart tests whether none of those records precedes a file
+     */
+    public @Nullable F first(long afterZxid, Predicate<F> canStart) {
+        List<F> all = files.get();
+        int next = Math.max(1, countUpTo(all, afterZxid));
+        return all.isEmpty() ? null : all.get(next < all.size() && canStart.test(all.get(next)) ? next : next - 1);
     }
 
     public @Nullable F successorOf(F current) {
-        for (F candidate : files.get()) {
-            if (candidate.firstZxid() > current.firstZxid()) {
-                return candidate;
-            }
-        }
-        return null;
+        List<F> all = files.get();
+        int next = countUpTo(all, current.firstZxid());
+        return next < all.size() ? all.get(next) : null;
     }
 
     public boolean contains(F file) {
-        return files.get().contains(file);
+        List<F> all = files.get();
+        int next = countUpTo(all, file.firstZxid());
+        return next > 0 && all.get(next - 1) == file;
+    }
+
+    /** Returns the number of files that start at or before a zxid. */
+    private int countUpTo(List<F> all, long zxid) {
+        int low = 0;
+        int high = all.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (all.get(middle).firstZxid() <= zxid) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** Drops a missing file if a purge explains it, and otherwise throws a {@link CorruptStorageException}. */
@@ -46,7 +69,21 @@ public record LogFileSequence<F extends LogFiles.Metadata>(
             if (!PurgedFiles.wasPurged(disk, all.stream().map(F::path).toList(), missing.path())) {
                 throw new CorruptStorageException(missing.path() + " is missing", cause);
             }
-            whenPurged.accept(missing);
+            whenPurged.accept(newestPurged(all, missing));
+        }
+    }
+
+    /** Finds the end of a purge at once, so that a reader does not list the directory for each purged file. */
+    private F newestPurged(List<F> all, F missing) {
+        Path directory = missing.path().resolveSibling("");
+        try {
+            Set<String> names = new HashSet<>(disk.list(directory));
+            return all.subList(0, all.size() - 1).stream()
+                    .takeWhile(file -> file == missing
+                            || !names.contains(String.valueOf(file.path().getFileName())))
+                    .reduce(missing, (older, newer) -> newer);
+        } catch (IOException e) {
+            throw DiskFailure.ofRead("list", directory, e);
         }
     }
 

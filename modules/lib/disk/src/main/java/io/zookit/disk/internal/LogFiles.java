@@ -1,7 +1,6 @@
 package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
-import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
 import io.zookit.spi.storage.StorageException;
 import java.nio.file.Path;
@@ -91,8 +90,8 @@ public final class LogFiles<F extends LogFiles.Metadata> {
     }
 
     /**
-     * Deletes the files that hold only records before a zxid, except for the newest. Starts with the oldest file and
-     * makes each deletion durable, so that a crash leaves no gap in the log.
+     * Deletes the files that hold only records before a zxid, except for the newest. Starts with the oldest file, so
+     * that an interruption leaves no gap in the log; see {@link OldFiles#purge}.
      *
      * @throws StorageException if a file cannot be deleted
      */
@@ -102,7 +101,7 @@ public final class LogFiles<F extends LogFiles.Metadata> {
             F oldest;
             while ((oldest = takeOldestBefore(zxid)) != null) {
                 try {
-                    PurgedFiles.delete(disk, oldest.path());
+                    OldFiles.purge(disk, oldest.path(), files.size());
                 } catch (StorageException e) {
                     // Keep the file so that the next purge retries it. Skipping it would leave a gap in the log.
                     insert(0, oldest);
@@ -118,7 +117,7 @@ public final class LogFiles<F extends LogFiles.Metadata> {
         if (all.size() < 2 || all.get(1).firstZxid() > zxid) {
             return null;
         }
-        files = List.copyOf(all.subList(1, all.size()));
+        files = all.subList(1, all.size());
         return all.get(0);
     }
 

@@ -1,0 +1,75 @@
+package io.zookit.disk.internal;
+
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFailure;
+import io.zookit.disk.PurgedFiles;
+import io.zookit.spi.storage.SnapshotStore;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The limits that keep thousands of old files, which are normal without purging, from slowing a storage down. */
+public final class OldFiles {
+    /** Up to this number of files, it is cheap to list a directory, read a header or sync the directory for each of them. */
+    public static final int FEW = 64;
+
+    /** The default of {@code autopurge.snapRetainCount}. */
+    private static final int RECENT_SNAPSHOTS = 3;
+
+    private OldFiles() {}
+
+    /** Returns the zxid up to which the default purge would delete the log, or 0. */
+    public static long purgeableZxid(SnapshotStore snapshots) {
+        List<Long> zxids = snapshots.zxids();
+        return zxids.size() < RECENT_SNAPSHOTS ? 0 : zxids.get(RECENT_SNAPSHOTS - 1);
+    }
+
+    /**
+     * Returns the number of log files that startup need not open: those that the default purge would delete, except for a few.
+     *
+     * @param firstZxids the first zxid of each file, oldest first
+     */
+    public static int count(List<Long> firstZxids, SnapshotStore snapshots) {
+        if (firstZxids.size() <= FEW) {
+            return 0;
+        }
+        int following = Math.abs(Collections.binarySearch(firstZxids, purgeableZxid(snapshots)) + 1);
+        return Math.max(0, following - FEW);
+    }
+
+    /**
+     * Deletes a file that no restart needs. The deletion is synced only if few files of its kind remain, because a sync takes
+     * much longer than a deletion. A power failure can therefore bring back any part of a large backlog, as in ZooKeeper. Readers
+     * detect the gaps between such files, and the next purge deletes them again.
+     */
+    public static void purge(DiskCalls disk, Path file, int remaining) {
+        if (remaining <= FEW) {
+            PurgedFiles.delete(disk, file);
+        } else {
+            deleteIfExists(disk, file);
+        }
+    }
+
+    /** Deletes a file without syncing its directory. */
+    public static void deleteIfExists(DiskCalls disk, Path file) {
+        try {
+            disk.delete(file);
+        } catch (NoSuchFileException purgedByAnother) {
+            // A server and a tool may purge concurrently.
+        } catch (IOException e) {
+            throw DiskFailure.of("delete", file, e);
+        }
+    }
+
+    /** Returns whether a part of a file name has 1 to 16 hexadecimal digits. A regular expression would dominate a listing. */
+    public static boolean isZxid(String name, int start, int end) {
+        int at = start;
+        while (at < end && HexFormat.isHexDigit(name.charAt(at))) {
+            at++;
+        }
+        return at == end && end > start && end - start <= 2 * Long.BYTES;
+    }
+}

@@ -1,0 +1,135 @@
+package io.zookit.disk.internal;
+
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFailure;
+import io.zookit.spi.storage.SnapshotStore;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the snapshot files of a directory. Thread-safe.
+ *
+ * <p>A listing of more than {@linkplain OldFiles#FEW a few} snapshots is reused while its oldest and newest file exist. That
+ * reveals a purge by another process, and only the owner of this object adds snapshots.
+ */
+public final class SnapshotListing {
+    /** The name of a snapshot file, and the zxid in it. */
+    public record Name(String text, long zxid) {}
+
+    private final DiskCalls disk;
+    private final Path directory;
+    private final Supplier<List<Name>> lister;
+    private final NavigableMap<Long, List<String>> names = new TreeMap<>();
+    private @Nullable List<Long> newestFirst;
+    private @Nullable Name expected;
+
+    /** @param lister lists the directory; of several files with one zxid, the preferred one comes first */
+    public SnapshotListing(DiskCalls disk, Path directory, Supplier<List<Name>> lister) {
+        this.disk = disk;
+        this.directory = directory;
+        this.lister = lister;
+    }
+
+    /** Returns the zxids, newest first. */
+    public synchronized List<Long> zxids() {
+        if (names.size() > OldFiles.FEW
+                && !(exists(names.firstEntry().getValue().get(0))
+                        && exists(names.lastEntry().getValue().get(0)))) {
+            names.clear();
+        }
+        refresh();
+        if (newestFirst == null) {
+            newestFirst = List.copyOf(names.descendingKeySet());
+        }
+        return newestFirst;
+    }
+
+    /** Returns the files of a snapshot, which another process may have deleted. */
+    public synchronized List<Path> paths(long zxid) {
+        if (!names.containsKey(zxid)) {
+            refresh();
+        }
+        return names.getOrDefault(zxid, List.of()).stream()
+                .map(directory::resolve)
+                .toList();
+    }
+
+    /** Announces a file that is about to be written. */
+    public synchronized void expect(Name file) {
+        addExpected();
+        expected = file;
+    }
+
+    private void refresh() {
+        if (names.size() <= OldFiles.FEW) {
+            names.clear();
+            newestFirst = null;
+            for (Name file : lister.get()) {
+                names.computeIfAbsent(file.zxid(), zxid -> new ArrayList<>(1)).add(file.text());
+            }
+        }
+        addExpected();
+    }
+
+    private void addExpected() {
+        Name file = expected;
+        if (file != null && names.size() > OldFiles.FEW && exists(file.text())) {
+            names.putIfAbsent(file.zxid(), List.of(file.text()));
+            newestFirst = null;
+            expected = null;
+        }
+    }
+
+    private boolean exists(String name) {
+        try {
+            disk.open(directory.resolve(name), DiskCalls.Access.READ).close();
+            return true;
+        } catch (NoSuchFileException missing) {
+            return false;
+        } catch (IOException unreadable) {
+            return lister.get().stream().anyMatch(file -> file.text().equals(name));
+        }
+    }
+
+    /** See {@link SnapshotStore#completedMillis}. */
+    public long completedMillis(long zxid) {
+        List<Path> files = paths(zxid);
+        try {
+            return files.isEmpty() ? -1 : disk.writtenMillis(files.get(0));
+        } catch (NoSuchFileException deleted) {
+            forget(zxid);
+            return -1;
+        } catch (IOException e) {
+            throw DiskFailure.ofRead("read", files.get(0), e);
+        }
+    }
+
+    /** Deletes the files of a snapshot. That is durable unless it belongs to {@linkplain OldFiles#purge a large backlog}. */
+    public void delete(long zxid) {
+        paths(zxid).forEach(file -> OldFiles.purge(disk, file, countNewer(zxid)));
+        forget(zxid);
+    }
+
+    /** Stops counting after a few. */
+    private synchronized int countNewer(long zxid) {
+        int count = 0;
+        for (long other : names.descendingKeySet()) {
+            if (other <= zxid || ++count > OldFiles.FEW) {
+                break;
+            }
+        }
+        return count;
+    }
+
+    private synchronized void forget(long zxid) {
+        names.remove(zxid);
+        newestFirst = null;
+    }
+}
