@@ -39,7 +39,7 @@ public record MemberFiles(Path dataDir, String storage) {
     }
 
     private List<Path> matching(String regex) {
-        return Distribution.list(dataDir.resolve(storage.equals("mapdb") ? "mapdb-1" : "version-2")).stream()
+        return Distribution.list(dataDir.resolve(storage.equals("mapdb") ? "version-2/mapdb-1" : "version-2")).stream()
                 .filter(file -> file.getFileName().toString().matches(regex)
                         && file.toFile().length() > 0)
                 .toList();

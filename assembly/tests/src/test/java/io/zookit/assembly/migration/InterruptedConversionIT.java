@@ -37,7 +37,7 @@ class InterruptedConversionIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({"files, mapdb, false", "files, mapdb, true", "mapdb, files, false"})
+    @CsvSource({"files, mapdb, false", "files, mapdb, true", "mapdb, files, false", "mapdb, files, true"})
     void everyStepCanBeInterrupted(String from, String to, boolean isLinked) throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
         try (Server server = Server.start(
@@ -121,8 +121,13 @@ class InterruptedConversionIT {
 
     /** Returns empty if ZooKeeper would not start. */
     private static Optional<Boolean> zooKeeperHasTheZnode(Path home) throws IOException {
-        ZKDatabase database = new ZKDatabase(new FileTxnSnapLog(
-                home.resolve("log").toFile(), home.resolve("data").toFile()));
+        ZKDatabase database;
+        try {
+            database = new ZKDatabase(new FileTxnSnapLog(
+                    home.resolve("log").toFile(), home.resolve("data").toFile()));
+        } catch (FileTxnSnapLog.SnapDirContentCheckException guarded) {
+            return Optional.empty();
+        }
         try {
             database.loadDataBase();
             return Optional.of(database.getNode("/kept") != null);

@@ -31,7 +31,11 @@ class CleanupIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({"mapdb, mapdb-1, --config .", "files, version-2, --config . data", "mapdb, mapdb-1, data data"})
+    @CsvSource({
+        "mapdb, version-2/mapdb-1, --config .",
+        "files, version-2, --config . data",
+        "mapdb, version-2/mapdb-1, data data"
+    })
     void oldSnapshotsArePurgedWhileTheServerRuns(String storage, String folder, String place) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
         int written = 0;
@@ -57,7 +61,7 @@ class CleanupIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"mapdb, mapdb-1", "files, version-2"})
+    @CsvSource({"mapdb, version-2/mapdb-1", "files, version-2"})
     void reclaimLeavesOneNewSnapshotAndLosesNothing(String storage, String folder) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
         try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage);

@@ -2,6 +2,7 @@ package io.zookit.kernel;
 
 import io.zookit.config.Config;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.MapdbLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +51,8 @@ public final class StorageOwnership {
 
     /** Returns the existing files and directories of a storage. */
     public List<Path> paths(String storage) throws IOException {
-        return ownership.paths(storage);
+        return ownership.paths(storage).stream()
+                .map(entry -> MapdbLayout.folderOf(storage, entry))
+                .toList();
     }
 }

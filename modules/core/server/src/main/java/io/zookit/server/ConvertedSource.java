@@ -2,17 +2,13 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.StartException;
-import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageComparison;
-import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -26,18 +22,13 @@ final class ConvertedSource {
     private ConvertedSource() {}
 
     /** @param loader creates the unopened storage that a configuration selects */
-    static void check(Config config, StorageOwnership ownership, Function<Config, Storage> loader) throws IOException {
+    static void check(Config config, Function<Config, Storage> loader) throws IOException {
         List<Path> copies = new SetAsideDirectories(config).apacheCopies();
-        if (copies.isEmpty() || Files.notExists(RollbackMarker.in(config.dataDir()))) {
+        if (copies.isEmpty()) {
             return;
         }
         Path source = copies.get(copies.size() - 1);
-        if (ownership.withData().isEmpty()
-                && ownership.owner().isEmpty()
-                && ownership.paths(StoredData.MAPDB).isEmpty()) {
-            throw new DataDirectoryException("the data that was converted from " + source
-                    + " is missing. Restore it, or mount its volume." + remedy(config));
-        }
+
         if (source.endsWith(StoredData.APACHE_FOLDER)
                 && wasWrittenLater(
                         config, String.valueOf(source.resolveSibling("").getFileName()), loader)) {
@@ -46,15 +37,6 @@ final class ConvertedSource {
                             + " To keep those writes, move the converted data away, and move that directory back, also in dataLogDir."
                             + " To lose them, move it out of dataDir.");
         }
-    }
-
-    /** With the old files, a member would vote as if it had never acknowledged the later writes. */
-    private static String remedy(Config config) {
-        Path marker = RollbackMarker.in(config.dataDir());
-        return IntegritySettings.of(config).members() > 1
-                ? " To copy the data from the other members instead, delete " + marker + "."
-                : " To return to the state before the conversion, move those files back to version-2, also in dataLogDir. To start empty, delete "
-                        + marker + ".";
     }
 
     /** The time of a file changes when it is copied, and that of a transaction comes from another clock, so both must agree. */

@@ -6,11 +6,14 @@ import io.zookit.server.repair.DataSwap;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.Directories;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -50,12 +53,12 @@ final class DataDirectories {
      *
      * @throws DataDirectoryException if one cannot be used
      */
-    static void validate(Config config) {
+    static void validate(Config config, DirectoryInventory inventory) {
         for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
             if (!Files.isDirectory(directory) && config.dataDirAutocreate()) {
                 validateCreatable(directory);
             } else {
-                validate(config, directory);
+                validate(config, inventory, directory);
             }
         }
     }
@@ -64,12 +67,16 @@ final class DataDirectories {
      * Checks that a directory exists and is writable. With {@code datadir.autocreate=false}, it must also contain a
      * storage subdirectory, because an empty directory is more likely an unmounted volume than a new server.
      */
-    private static void validate(Config config, Path directory) {
+    private static void validate(Config config, DirectoryInventory inventory, Path directory) {
         if (!Files.isDirectory(directory)) {
             throw new DataDirectoryException(
                     directory.toAbsolutePath() + " does not exist, and datadir.autocreate=false. " + remedy(config));
         }
-        if (!Files.isWritable(directory) && !hasWritableLogFolder(config, directory)) {
+        // Like ZooKeeper, a server writes only to its storage's directory in a separate dataLogDir.
+        boolean hasWritableLogFolder = !directory.equals(config.dataDir())
+                && inventory.pathsOf(StorageSelection.name(config)).stream()
+                        .anyMatch(path -> path.startsWith(directory) && Files.isWritable(path));
+        if (!Files.isWritable(directory) && !hasWritableLogFolder) {
             throw new DataDirectoryException(directory.toAbsolutePath()
                     + " is not writable by this user. Change its owner or mode, or set "
                     + (directory.equals(config.dataDir()) ? "dataDir." : "dataLogDir."));
@@ -123,7 +130,9 @@ final class DataDirectories {
     private static boolean holdsFolders(Config config, Path directory) {
         // The server's own marker must not let a standalone server start empty.
         boolean isMarked = config.mode() == Mode.STANDALONE
-                && Files.exists(RollbackMarker.in(directory))
+                && RollbackMarker.find(directory.resolve(StoredData.APACHE_FOLDER))
+                        .isPresent()
+                && Files.notExists(MapdbLayout.inside(directory))
                 && !StorageSelection.name(config).equals(StoredData.FILES);
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(Files::isDirectory)
@@ -159,19 +168,9 @@ final class DataDirectories {
         }
     }
 
-    /** Like ZooKeeper, a server writes only to its storage's directory in a separate {@code dataLogDir}. */
-    private static boolean hasWritableLogFolder(Config config, Path directory) {
-        try {
-            return !directory.equals(config.dataDir())
-                    && StorageOwnership.read(config).paths(StorageSelection.name(config)).stream()
-                            .anyMatch(path -> path.startsWith(directory) && Files.isWritable(path));
-        } catch (IOException unreadable) {
-            throw unsearchable(config, unreadable);
-        }
-    }
-
     static DataDirectoryException unsearchable(Config config, IOException cause) {
-        return new DataDirectoryException(config.dataDir().toAbsolutePath() + " cannot be searched for data: " + cause);
+        return new DataDirectoryException(config.dataDir().toAbsolutePath() + " cannot be searched for data: " + cause
+                + (cause instanceof AccessDeniedException ? ". Change its owner or mode." : ""));
     }
 
     /** Updates the {@link RollbackMarker}. A full disk must not keep the server from starting. */
@@ -182,8 +181,8 @@ final class DataDirectories {
             }
         } catch (IOException unwritable) {
             LOG.warn(
-                    "Cannot update {}: {}. Without it, Apache ZooKeeper would start empty in this directory; the next startup retries",
-                    RollbackMarker.in(config.dataDir()),
+                    "Cannot update the marker in {}: {}. Without it, Apache ZooKeeper would start empty in this directory; the next startup retries",
+                    config.dataDir().resolve(StoredData.APACHE_FOLDER),
                     unwritable.toString());
         }
     }

@@ -5,9 +5,9 @@ import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
-import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.InstalledStorages;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.SetAsideDirectories;
@@ -16,8 +16,9 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.FolderContent;
 import io.zookit.storage.StorageComparison;
-import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
@@ -25,8 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Decides whether a server may use the selected storage, given what else its directories hold. It creates nothing, and opens a
@@ -36,15 +37,18 @@ final class DirectoryInspection {
     private final Config config;
     private final PluginSource source;
     private final String selected;
-    private final StorageOwnership ownership;
+    private final DirectoryInventory inventory;
+    private final DirectoryRefusals refusals;
     private final StorageComparison comparison;
 
     private DirectoryInspection(Config config, PluginSource source) throws IOException {
         this.config = config;
         this.source = source;
         this.selected = StorageSelection.name(config);
-        this.ownership = StorageOwnership.read(config);
-        this.comparison = new StorageComparison(config, this::load, InstalledStorages.of(config, source));
+        Predicate<String> plugins = InstalledStorages.of(config, source);
+        this.inventory = DirectoryInventory.scan(config, plugins);
+        this.comparison = new StorageComparison(config, this::load, plugins);
+        this.refusals = new DirectoryRefusals(config, inventory, comparison);
     }
 
     /**
@@ -55,8 +59,6 @@ final class DirectoryInspection {
      * @throws DataDirectoryException if they cannot be used, or the server would ignore another storage's data
      */
     static List<String> run(Config config, PluginSource source, boolean isCheck) {
-        DataSwap.requireNonePending(config);
-        DataDirectories.validate(config);
         try {
             return new DirectoryInspection(config, source).inspect(isCheck);
         } catch (IOException unreadable) {
@@ -70,23 +72,34 @@ final class DirectoryInspection {
 
     /** The warnings advise removing other data, so there are none unless the selected data is known to be current. */
     private List<String> inspect(boolean isCheck) throws IOException {
-        if (new SetAsideDirectories(config).interruptedRepair().isPresent()) {
+        DirectoryState state = DirectoryState.read(config, inventory);
+        if (state instanceof DirectoryState.InterruptedSwap) {
+            throw DataSwap.interruption(config);
+        }
+        DataDirectories.validate(config, inventory);
+        if (state instanceof DirectoryState.InterruptedRepair) {
             return List.of();
         }
-        ConvertedSource.check(config, ownership, this::load);
-        if (comparison.others().isEmpty() && !ownership.isConverted(selected)) {
-            return warnings();
+        if (state instanceof DirectoryState.Refused refused) {
+            throw refusals.of(refused);
         }
-        if (ownership.exclusiveOwner().isPresent()) {
-            refuseSecondStorage();
+        if (inventory.marker().isPresent()) {
+            ConvertedSource.check(config, this::load);
         }
+        if (state instanceof DirectoryState.LegacyPair) {
+            return inspectPair(isCheck);
+        }
+        return state instanceof DirectoryState.LogLost ? List.of() : warnings();
+    }
+
+    private List<String> inspectPair(boolean isCheck) throws IOException {
         try (Storage files = load(StorageSelection.withoutWrappers(config))) {
             // Opening a storage of an unknown layout may create or change files.
             boolean staysClosed =
                     isCheck && files.paths().isEmpty() && files.readOnlyView().isEmpty();
             boolean isUnused = staysClosed
-                    ? ownership.paths(selected).isEmpty()
-                            && !ownership.storages().contains(selected)
+                    ? inventory.pathsOf(selected).isEmpty()
+                            && !inventory.recorded().contains(selected)
                     : !files.paths().isEmpty() && files.paths().stream().noneMatch(Files::exists);
             if (isUnused) {
                 refuseStandardData();
@@ -109,40 +122,6 @@ final class DirectoryInspection {
         return List.of("the storages below dataDir were not compared: " + reason);
     }
 
-    /** Zxids cannot decide here, because the second storage may have any history. */
-    private void refuseSecondStorage() throws IOException {
-        Set<String> others = ownership.othersWithData(selected);
-        boolean isStandard = StorageOwnership.isStandard(selected);
-        if (isStandard && !ownership.withData().contains(selected)) {
-            refuseStandardData();
-        } else if (!others.isEmpty() && !ownership.paths(selected).isEmpty()) {
-            StringBuilder text = new StringBuilder(
-                    "several storages have data, and the server cannot tell which is current: " + describe(selected));
-            for (String other : others) {
-                text.append("; ").append(describe(other));
-            }
-            throw new DataDirectoryException(
-                    text + ". Each may have writes that the other lacks; see zkTool.sh summary STORAGE:PATH/zoo.cfg."
-                            + " Keep one, and move the directories of the other out of dataDir and dataLogDir.");
-        }
-    }
-
-    private String describe(String storage) throws IOException {
-        String extent;
-        try {
-            extent = comparison.extentOf(storage).toString();
-        } catch (StorageException | StartException unreadable) {
-            extent = "not read: " + unreadable.getMessage();
-        }
-        return storage + " in " + pathsOf(storage) + " (" + extent + ")";
-    }
-
-    private String pathsOf(String storage) throws IOException {
-        return ownership.paths(storage).stream()
-                .map(path -> path.toAbsolutePath().toString())
-                .collect(Collectors.joining(" and "));
-    }
-
     /** Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
     private boolean compare(Storage files) throws IOException {
         IntegrityOptions options = IntegritySettings.of(config);
@@ -158,37 +137,20 @@ final class DirectoryInspection {
         } catch (CorruptStorageException | UnreadableStorageException reportedByRecovery) {
             return false;
         }
-        if (ownership.isConverted(selected)
+        if (inventory.converted().contains(selected)
                 && !StorageSelection.isExplicit(config)
-                && comparison.others().isEmpty()) {
-            throw converted(selected);
+                && inventory.others(selected).isEmpty()) {
+            throw refusals.of(new DirectoryState.Refused(DirectoryState.Reason.SOURCE_IN_PLACE, selected));
         }
         return true;
     }
 
     /** Called if the selected storage is empty. */
     private void refuseStandardData() throws IOException {
-        for (String other : ownership.othersWithData(selected)) {
-            if (StorageOwnership.isStandard(other) && !ownership.isConverted(other)) {
-                throw new DataDirectoryException(
-                        pathsOf(other) + " holds the data of "
-                                + (other.equals(StoredData.FILES) ? "an Apache ZooKeeper server" : "another storage")
-                                + ", and the selected storage " + selected
-                                + " has none. Starting would serve an empty tree, so this server does not start."
-                                + " Set plugin.storage=" + other
-                                + ", or convert the data (bin/zkTool.sh convert), or move it out of the data directories to start empty.");
-            }
-            if (ownership.isConverted(other) && comparison.others().size() == 1) {
-                throw converted(other);
-            }
+        Optional<DirectoryState.Refused> refused = DirectoryState.ifEmpty(inventory, selected);
+        if (refused.isPresent()) {
+            throw refusals.of(refused.get());
         }
-    }
-
-    private DataDirectoryException converted(String storage) throws IOException {
-        return new DataDirectoryException(describe(storage)
-                + " has been converted to another storage, whose data is missing. If the server has run on that copy, restore it."
-                + " If the conversion was only a trial, set plugin.storage=" + storage
-                + ". To start empty, move the old data out of the data directories.");
     }
 
     private static void refuse(List<String> newer) {
@@ -201,36 +163,35 @@ final class DirectoryInspection {
     private List<String> warnings() throws IOException {
         List<String> warnings = new ArrayList<>(UnencodedData.warnings(config));
         Path apache = config.dataDir().resolve(StoredData.APACHE_FOLDER);
-        List<Path> own = ownership.paths(selected);
-        if (selected.equals(StoredData.FILES) && lacksLog(apache)) {
+        List<FolderContent> folders = inventory.foldersOf(StoredData.FILES);
+        // Apache ZooKeeper does not record where its log is. This is no error, because a restored snapshot has no log
+        // either.
+        boolean lacksLog = folders.stream().anyMatch(folder -> folder.path().equals(apache) && folder.hasData())
+                && folders.stream().noneMatch(folder -> !folder.isReadable() || folder.hasLog() || folder.hasValues());
+        if (selected.equals(StoredData.FILES) && lacksLog) {
             warnings.add(
                     apache + " has snapshots, but " + config.dataLogDir()
                             + " has no transaction log, so any writes after the newest snapshot are missing."
                             + " If ZooKeeper had a separate dataLogDir, set that key or mount its volume before clients connect");
         }
-        if (own.isEmpty() || own.stream().anyMatch(path -> path.endsWith(StoredData.APACHE_FOLDER))) {
+        if (!inventory.isOutsideApacheFolder(selected)) {
             return warnings;
         }
-        List<Path> old = ownership.withData().contains(StoredData.FILES)
-                ? ownership.paths(StoredData.FILES)
+        List<Path> old = inventory.withData().contains(StoredData.FILES)
+                ? inventory.pathsOf(StoredData.FILES)
                 : new SetAsideDirectories(config).apacheCopies();
         if (!old.isEmpty()) {
             warnings.add(apache + " is no longer updated, because the storage is " + selected
                     + ". A backup job that copies it does not save the current data."
                     + " Switch such jobs to bin/zkTool.sh backup, and then move the old files " + old
                     + " away; a rollback does not need them");
+        } else {
+            warnings.add("the data is in " + refusals.foldersOf(selected) + ", so copying " + apache
+                    + " saves nothing, and deleting it resets nothing. "
+                    + (selected.equals(StoredData.MAPDB)
+                            ? "To change that, see \"Changing the layout\" in docs/reference/data-directories.md"
+                            : "Back up the whole dataDir and dataLogDir, or use bin/zkTool.sh backup"));
         }
         return warnings;
-    }
-
-    /** Apache ZooKeeper does not record where its log is. This is no error, because a restored snapshot has no log either. */
-    private boolean lacksLog(Path apache) throws IOException {
-        for (Path folder : ownership.paths(StoredData.FILES)) {
-            StoredData data = new StoredData(folder, 0);
-            if (!Files.isReadable(folder) || data.hasLog() || data.hasValues()) {
-                return false;
-            }
-        }
-        return Files.isDirectory(apache) && !new StoredData(apache, 0).files().isEmpty();
     }
 }

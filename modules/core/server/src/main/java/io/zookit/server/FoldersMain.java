@@ -4,13 +4,15 @@ import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.repair.DataReset;
 import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.InstalledStorages;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.FolderContent;
 import io.zookit.storage.LostLog;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageResolver;
 import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,30 +52,22 @@ final class FoldersMain {
         switch (command) {
             case "prepare" -> DataReset.run(config, false, plugins);
             case "delete" -> DataReset.run(config, true, plugins);
-            case "has-data" -> System.out.println(hasData());
+            case "has-data" -> {
+                DirectoryInventory inventory = DirectoryInventory.scan(config, plugins);
+                System.out.println(!inventory.withData().isEmpty()
+                        || inventory.folders().stream().anyMatch(FolderContent::hasData));
+            }
             case "log-directory" -> System.out.println(hasLogInDataDir() ? "dataDir" : "dataLogDir");
             case "restore-log" -> {
-                if (config.dataDirAutocreate() && !DataSwap.isPending(config)) {
-                    new LostLog(StorageResolver.resolveAnyOwner(config)).createDirectory();
+                Config selected = StorageResolver.resolveAnyOwner(config);
+                DirectoryState state = DirectoryState.read(selected);
+                if (config.dataDirAutocreate()
+                        && (state instanceof DirectoryState.LogLost || state instanceof DirectoryState.LegacyPair)) {
+                    new LostLog(selected).createDirectory();
                 }
             }
             default -> throw new IllegalArgumentException("unknown command " + command);
         }
-    }
-
-    private boolean hasData() throws IOException {
-        return !StorageOwnership.read(config).withData().isEmpty()
-                || !StoredData.in(config.dataDir(), plugins).isEmpty()
-                || !StoredData.in(config.dataLogDir(), plugins).isEmpty();
-    }
-
-    private boolean hasLog(Path directory) throws IOException {
-        for (StoredData data : StoredData.in(directory, plugins)) {
-            if (data.hasLog()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** Returns whether the data was written without a separate {@code dataLogDir}. */
@@ -81,14 +75,15 @@ final class FoldersMain {
         if (DataSwap.isPending(config)) {
             return Files.notExists(config.dataLogDir().resolve(DataSwap.STAGING));
         }
-        if (hasLog(config.dataLogDir())) {
+        Config selected = StorageResolver.resolveAnyOwner(config);
+        DirectoryInventory inventory = DirectoryInventory.scan(selected, plugins);
+        if (inventory.hasLogIn(config.dataLogDir())) {
             return false;
         }
-        Config selected = StorageResolver.resolveAnyOwner(config);
         String storage = StorageSelection.name(selected);
-        List<Path> paths = StorageOwnership.read(config).paths(storage);
+        List<Path> paths = inventory.pathsOf(storage);
         boolean isStandard = StorageOwnership.isStandard(storage);
-        if (isStandard && hasLog(config.dataDir())) {
+        if (isStandard && inventory.hasLogIn(config.dataDir())) {
             return true;
         }
         boolean usesLogDirectory =
@@ -97,6 +92,6 @@ final class FoldersMain {
             return false;
         }
         // After a repair or a salvage, a standard storage has values, but no log files yet.
-        return !isStandard || new StoredData(paths.get(0), 0).hasValues();
+        return !isStandard || inventory.foldersOf(storage).stream().anyMatch(FolderContent::hasValues);
     }
 }

@@ -8,20 +8,18 @@ import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.Plugins;
 import io.zookit.server.repair.DataSwap;
 import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.IntegritySettings;
-import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.server.repair.RunningServerGuard;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
-import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import io.zookit.storage.guard.GuardedStorage;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -64,20 +62,19 @@ record LockedData(DirectorySite site, DataRepair repair) {
     }
 
     private static void requireFree(InetSocketAddress clients) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(clients);
-        } catch (IOException failure) {
+        RunningServerGuard.bindFailure(clients).ifPresent(failure -> {
             throw new TransportException(
                     "Cannot listen for clients on " + clients + ": " + failure.getMessage()
                             + ". If Apache ZooKeeper still runs with this configuration, stop it first.",
                     failure);
-        }
+        });
     }
 
     /** Opening a wrapper would truncate a damaged last write, so such files are inspected without the wrappers. */
     private static Storage toInspect(ValidatedServer server, IntegrityOptions options, Storage configured) {
         Config config = server.config();
-        if (config.text(StorageSelection.WRAPPERS_KEY).isEmpty() || !hasData(config)) {
+        if (config.text(StorageSelection.WRAPPERS_KEY).isEmpty()
+                || !DirectoryState.read(config).hasData()) {
             return GuardedStorage.of(configured);
         }
         Supplier<Storage> unwrapped = () -> Plugins.loadStorage(
@@ -93,15 +90,6 @@ record LockedData(DirectorySite site, DataRepair repair) {
             LOG.debug("Cannot inspect the storage without its wrappers; opening them reports any error", failure);
         }
         return GuardedStorage.of(configured);
-    }
-
-    private static boolean hasData(Config config) {
-        try {
-            return StorageOwnership.read(config).withData().contains(StorageSelection.name(config))
-                    && new SetAsideDirectories(config).interruptedRepair().isEmpty();
-        } catch (IOException unreadable) {
-            throw new StorageException(config.dataDir() + " cannot be read: " + unreadable, unreadable);
-        }
     }
 
     /** A storage without its wrappers, on which the server must not run. */

@@ -199,6 +199,8 @@ final class RunningServer implements AutoCloseable {
         tools.enable(state.history(), node.operators().purge, data.repair().storage());
         // Only now, so that ZooKeeper can still use a new directory on which this server has failed to start.
         DataDirectories.updateRollbackMarker(config);
+        // A purge job may delete it while the server runs.
+        running.push(() -> DataDirectories.updateRollbackMarker(config));
         announce(server);
     }
 

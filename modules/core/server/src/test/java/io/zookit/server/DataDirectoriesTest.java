@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
+import io.zookit.storage.DirectoryInventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,12 @@ class DataDirectoriesTest {
         return Config.builder().dataDir(volume).set("datadir.autocreate", false);
     }
 
+    private static void validate(Config config) throws IOException {
+        DataDirectories.validate(config, DirectoryInventory.scan(config));
+    }
+
     private void assertRefused(Config config) {
-        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.validate(config))
+        String reason = assertThrows(DataDirectoryException.class, () -> validate(config))
                 .getMessage();
         assertTrue(reason.contains("The volume may not be mounted"), reason);
     }
@@ -36,10 +41,9 @@ class DataDirectoriesTest {
         }
         Files.writeString(volume.resolve("myid"), "1");
         assertRefused(config().build());
+        assertDoesNotThrow(() -> validate(Config.builder().dataDir(volume).build()));
         assertDoesNotThrow(
-                () -> DataDirectories.validate(Config.builder().dataDir(volume).build()));
-        assertDoesNotThrow(() -> DataDirectories.validate(
-                config().set("plugin.storage", "memory").build()));
+                () -> validate(config().set("plugin.storage", "memory").build()));
     }
 
     @Test
@@ -61,8 +65,7 @@ class DataDirectoriesTest {
         Path log = Files.createDirectory(volume.resolve("log"));
         assertRefused(config().set("dataLogDir", log).build());
         Files.createDirectory(log.resolve("version-2"));
-        assertDoesNotThrow(
-                () -> DataDirectories.validate(config().set("dataLogDir", log).build()));
+        assertDoesNotThrow(() -> validate(config().set("dataLogDir", log).build()));
     }
 
     @Test
@@ -73,7 +76,7 @@ class DataDirectoriesTest {
                 .set("server.1", "127.0.0.1:1:2")
                 .set("server.2", "127.0.0.1:3:4")
                 .build();
-        String reason = assertThrows(DataDirectoryException.class, () -> DataDirectories.validate(member))
+        String reason = assertThrows(DataDirectoryException.class, () -> validate(member))
                 .getMessage();
         assertTrue(
                 reason.endsWith("mkdir -p \"" + volume.resolve("version-2") + "\"") && !reason.contains("initialize"),

@@ -12,6 +12,7 @@ import io.zookit.server.RawClient.Frame;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredData;
 import io.zookit.wire.JuteWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -158,13 +159,13 @@ class DurabilityTest {
     @Test
     void anOlderSnapshotDoesNotReplaceADamagedOneWhenTheLogEndsBeforeIt() throws IOException {
         writeUntilASnapshot("first");
-        copy(directory.resolve("mapdb-1"), directory.resolve("before"));
+        copy(directory.resolve("version-2/mapdb-1"), directory.resolve("before"));
         writeUntilASnapshot("second");
         Path newest = newest("snapshot\\.");
         damage(newest);
         Files.move(newest, directory.resolve("before").resolve(newest.getFileName()));
-        Files.move(directory.resolve("mapdb-1"), directory.resolve("after"));
-        Files.move(directory.resolve("before"), directory.resolve("mapdb-1"));
+        Files.move(directory.resolve("version-2/mapdb-1"), directory.resolve("after"));
+        Files.move(directory.resolve("before"), directory.resolve("version-2/mapdb-1"));
         CorruptStorageException refusal = assertThrows(
                 CorruptStorageException.class, () -> start("snapCount", "100").close());
         assertTrue(refusal.getMessage().contains("skips that transaction"), refusal.getMessage());
@@ -173,11 +174,11 @@ class DurabilityTest {
     @Test
     void anOlderSnapshotDoesNotReplaceAnUnreadableOneWhenTheLogEndsBeforeIt() throws IOException {
         writeUntilASnapshot("first");
-        copy(directory.resolve("mapdb-1"), directory.resolve("before"));
+        copy(directory.resolve("version-2/mapdb-1"), directory.resolve("before"));
         writeUntilASnapshot("second");
         Path newest = newest("snapshot\\.");
-        Files.move(directory.resolve("mapdb-1"), directory.resolve("after"));
-        Files.move(directory.resolve("before"), directory.resolve("mapdb-1"));
+        Files.move(directory.resolve("version-2/mapdb-1"), directory.resolve("after"));
+        Files.move(directory.resolve("before"), directory.resolve("version-2/mapdb-1"));
         makeUnreadable(newest);
         StorageException refusal = assertThrows(
                 StorageException.class, () -> start("snapCount", "100").close());
@@ -193,7 +194,7 @@ class DurabilityTest {
     }
 
     private void writeUntilASnapshot(String name) throws IOException {
-        int snapshots = Files.exists(directory.resolve("mapdb-1")) ? (int) count("snapshot\\.") : 0;
+        int snapshots = Files.exists(directory.resolve("version-2/mapdb-1")) ? (int) count("snapshot\\.") : 0;
         try (TestServer server = start("snapCount", "100");
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 400; i++) {
@@ -236,6 +237,7 @@ class DurabilityTest {
 
     @Test
     void dataThatWentOnInAnotherStorageIsNotServedAsItWas() throws IOException {
+        Files.createDirectory(directory.resolve("mapdb-1"));
         writeUntilASnapshot("some");
         Path foreign = Files.createDirectories(directory.resolve("version-2"));
         // Earlier releases have written no record.
@@ -276,7 +278,7 @@ class DurabilityTest {
 
     /** A listing, not a walk: that would look at each file, and some go at any time. */
     private long count(String prefix) throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve("mapdb-1"))) {
+        try (Stream<Path> files = Files.list(StoredData.folder(directory, "mapdb"))) {
             return files.filter(file -> file.getFileName().toString().matches(prefix + "[0-9a-f]{16}"))
                     .count();
         }

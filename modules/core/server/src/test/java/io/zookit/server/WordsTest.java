@@ -193,7 +193,7 @@ class WordsTest {
     @Test
     void confReportsDataDirectories() throws IOException {
         try (TestServer server = TestServer.start(directory.resolve("1"))) {
-            Path files = directory.resolve("1/mapdb-1").toAbsolutePath();
+            Path files = directory.resolve("1/version-2/mapdb-1").toAbsolutePath();
             long sizeBefore = DirectorySize.of(files);
             String response = sendCommand(server, "conf");
             assertTrue(response.contains("\ndataDir=" + files + "\n"), response);

@@ -18,6 +18,12 @@ import java.util.stream.Stream;
 
 /** Changes directories, durably unless a method states otherwise. */
 public final class Directories {
+    /** The subdirectory of each data directory in which a tool prepares new data. */
+    public static final String STAGING = "unfinished.rebuild";
+
+    /** The file in {@code dataDir} that exists while a repair sets the data aside. */
+    public static final String REPAIR_JOURNAL = "repair-journal";
+
     private Directories() {}
 
     /** Creates a directory unless it exists. */
@@ -57,6 +63,17 @@ public final class Directories {
         try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
             return entries.sorted().toList();
         }
+    }
+
+    /** Like {@link #list}, but returns unsorted names, which is much faster for a large directory. */
+    public static List<String> names(Path directory) throws IOException {
+        String[] names = directory.toAbsolutePath().toFile().list();
+        // Only the slower call reports the cause of a failure.
+        return names != null
+                ? List.of(names)
+                : list(directory).stream()
+                        .map(entry -> String.valueOf(entry.getFileName()))
+                        .toList();
     }
 
     /** Returns {@code dataDir}, and {@code dataLogDir} if that is another directory. */

@@ -24,10 +24,12 @@ public final class LostLog {
     public static final String MARKER = "dataLogDir";
 
     private final Config config;
+    private final StorageStack stack;
 
     /** @param config selects the storage */
     public LostLog(Config config) {
         this.config = config;
+        this.stack = new StorageStack(config);
     }
 
     /** Returns the storage's directory in the data directory, or in the subdirectory of its codecs. */
@@ -48,7 +50,7 @@ public final class LostLog {
     }
 
     private Path parent(Path directory) {
-        return new StorageStack(config).directory(format(), directory);
+        return stack.directory(format(), directory);
     }
 
     private Optional<String> recordedDirectory() throws IOException {
@@ -66,22 +68,26 @@ public final class LostLog {
                                 dataFolder().resolveSibling(logFolder().getFileName())));
     }
 
-    /** A log in the recorded directory or beside the snapshots shows that only the setting is wrong. */
-    private boolean isLost() throws IOException {
+    /** Returns whether the log is lost. One in the recorded directory or beside the snapshots shows that only the setting is wrong. */
+    public boolean isLost() throws IOException {
         Optional<String> recorded = recordedDirectory();
         if (recorded.isEmpty()) {
             return wasSeparate()
                     && Files.notExists(logFolder())
                     && Directories.of(config).size() > 1;
         }
-        return !new StoredData(logFolder(), 0).hasLog()
-                && !new StoredData(dataFolder(), 0).hasLog()
+        FolderContent log = FolderContent.of(logFolder());
+        return log.isReadable()
+                && !log.hasLog()
+                && !FolderContent.of(dataFolder()).hasLog()
                 && !hasLog(recorded.get());
     }
 
     private boolean hasLog(String directory) throws IOException {
         try {
-            return new StoredData(Path.of(directory).resolve(dataFolder().getFileName()), 0).hasLog();
+            FolderContent recorded =
+                    FolderContent.of(Path.of(directory).resolve(dataFolder().getFileName()));
+            return recorded.hasLog() || !recorded.isReadable();
         } catch (InvalidPathException damaged) {
             return false;
         }

@@ -5,19 +5,34 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The file {@code version-2/snapshot.-2}, which makes Apache ZooKeeper fail on the directory of another storage, instead of
- * serving an empty tree. ZooKeeper takes it for its oldest snapshot, and exits if it has no other that it can load. Real files
- * beside it therefore work. Every release of Zookit ignores the name, and {@code mkdir -p version-2} still succeeds.
+ * The entries of {@code version-2} that make Apache ZooKeeper fail on the data of another storage, instead of serving an empty tree.
+ *
+ * <ul>
+ *   <li>Beside {@code version-2/mapdb-1}, it is the guard: a directory that ZooKeeper and earlier releases take for an unreadable log.
+ *   <li>For data outside {@code version-2}, it is a file that ZooKeeper takes for its oldest snapshot. ZooKeeper exits if it can load no
+ *       other, so real files beside it work. Every release of Zookit ignores that name.
+ * </ul>
  */
 public final class RollbackMarker {
     /** ZooKeeper parses the suffix as a signed zxid, of which only -1 means that the file is no snapshot. */
     public static final String NAME = "snapshot.-2";
 
+    /** The name of the guard. ZooKeeper writes no zxid with a leading zero. */
+    public static final String GUARD = "log.00";
+
     /** ZooKeeper skips a snapshot unless it ends with the serialized path of the root. */
     private static final String SNAPSHOT_END = "\0\0\0\1/";
+
+    private static final String GUARD_CONTENT = "The data of this server is in ../mapdb-1, in a format of Zookit.\n"
+            + "This directory keeps other servers from starting without it. To return to Apache ZooKeeper, run:\n\n"
+            + "    zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg\n\n"
+            + "To return to Zookit 1.2.0 or earlier, stop the server, and run this in dataDir and in dataLogDir:\n\n"
+            + "    mv version-2/mapdb-1 . && rm -r version-2/log.00\n";
 
     private static final String CONTENT =
             "The data of this server is in a format of Zookit, which ../storage-owner names.\n"
@@ -31,19 +46,59 @@ public final class RollbackMarker {
         return dataDir.resolve(StoredData.APACHE_FOLDER).resolve(NAME);
     }
 
-    /** Writes or deletes the marker, according to the recorded owner. */
+    /** Returns the guard or the marker in a {@code version-2}. */
+    public static Optional<Path> find(Path folder) {
+        return Stream.of(GUARD, NAME).map(folder::resolve).filter(Files::exists).findFirst();
+    }
+
+    /** Deletes the guard and the marker in a {@code version-2}. */
+    public static void deleteIn(Path folder) throws IOException {
+        Files.deleteIfExists(folder.resolve(NAME));
+        Directories.delete(folder.resolve(GUARD));
+    }
+
+    /** Writes the guards or the marker that the data needs, and then deletes the others. */
     public static void update(Config config) throws IOException {
-        StorageOwnership ownership = StorageOwnership.read(config);
-        Optional<String> owner = ownership.recordedOwner();
+        boolean isGuarded = writeGuards(config);
+        DirectoryInventory inventory = DirectoryInventory.scan(config);
+        Optional<String> owner = inventory.recordedOwner();
         Path marker = in(config.dataDir());
         if (owner.isEmpty()) {
             return;
         }
-        if (owner.get().equals(StoredData.FILES) || ownership.paths(owner.get()).contains(marker.resolveSibling(""))) {
+        if (owner.get().equals(StoredData.FILES)
+                || inventory.pathsOf(owner.get()).contains(marker.resolveSibling(""))) {
             Files.deleteIfExists(marker);
-        } else if (!ownership.withData().contains(StoredData.FILES)) {
+        } else if (!inventory.withData().contains(StoredData.FILES)) {
             write(config.dataDir());
         }
+        for (Path root : Directories.of(config)) {
+            Path folder = root.resolve(StoredData.APACHE_FOLDER);
+            if (!isGuarded && Files.isDirectory(folder.resolve(GUARD))) {
+                Directories.delete(folder.resolve(GUARD));
+                Directories.force(folder);
+            }
+        }
+    }
+
+    /** Durably writes the guard beside each {@code version-2/mapdb-1}, and returns whether there is any. */
+    public static boolean writeGuards(Config config) throws IOException {
+        List<Path> guards = Directories.of(config).stream()
+                .map(MapdbLayout::inside)
+                .filter(folder -> Files.isDirectory(folder)
+                        && !StorageSelection.name(config).equals(StoredData.FILES))
+                .map(folder -> folder.resolveSibling(GUARD))
+                .toList();
+        for (Path guard : guards) {
+            Directories.create(guard);
+            // ZooKeeper would delete an empty guard. Purge jobs delete old files, and some backups omit empty
+            // directories, so it has both.
+            Directories.create(guard.resolve("keep"));
+            if (Files.notExists(guard.resolve("README"))) {
+                Directories.replaceFile(guard, "README", GUARD_CONTENT);
+            }
+        }
+        return !guards.isEmpty();
     }
 
     /** Durably writes the marker, unless it is intact, or a file named {@code version-2} already has its effect. */

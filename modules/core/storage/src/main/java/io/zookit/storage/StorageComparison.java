@@ -4,14 +4,10 @@ import io.zookit.config.Config;
 import io.zookit.spi.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -46,33 +42,7 @@ public final class StorageComparison {
      * @throws IOException if a data directory cannot be read
      */
     public Map<String, List<StoredData>> others() throws IOException {
-        String chosen = StorageSelection.name(config);
-        Map<String, List<StoredData>> others = new TreeMap<>();
-        StorageOwnership ownership = ownership();
-        List<Path> own = ownership.paths(chosen);
-        Set<Path> directories = new LinkedHashSet<>(List.of(config.dataDir()));
-        directories.add(config.dataLogDir());
-        for (Path directory : directories) {
-            for (StoredData data : StoredData.in(directory, id -> !id.equals(chosen) && plugins.test(id))) {
-                if (!data.storage().equals(chosen) && !own.contains(data.folder())) {
-                    others.computeIfAbsent(data.storage(), id -> new ArrayList<>())
-                            .add(data);
-                }
-            }
-        }
-        for (String storage : ownership.storages()) {
-            List<Path> paths = ownership.paths(storage);
-            if (!storage.equals(chosen) && !paths.isEmpty()) {
-                others.putIfAbsent(
-                        storage,
-                        paths.stream().map(path -> new StoredData(path, 0)).toList());
-            }
-        }
-        ownership
-                .owner()
-                .filter(owner -> !owner.equals(chosen))
-                .ifPresent(owner -> others.putIfAbsent(owner, List.of()));
-        return others;
+        return DirectoryInventory.scan(config, plugins).others(StorageSelection.name(config));
     }
 
     private StorageOwnership ownership() throws IOException {

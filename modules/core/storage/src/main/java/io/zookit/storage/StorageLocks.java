@@ -2,6 +2,7 @@ package io.zookit.storage;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ public final class StorageLocks {
     /** Returns whether another process has locked a storage in one of these directories, or directly below. */
     public static boolean isHeld(Collection<Path> directories) throws IOException {
         for (Path directory : directories) {
-            List<Path> folders = new ArrayList<>(Directories.list(directory));
+            List<Path> folders = new ArrayList<>(Files.isReadable(directory) ? Directories.list(directory) : List.of());
             folders.add(directory);
             for (Path folder : folders) {
                 if (isLocked(folder.resolve("lock")) || isLocked(folder.resolve(StorageAdapters.LOCK_FILE))) {
@@ -32,6 +33,8 @@ public final class StorageLocks {
         }
         try (FileChannel channel = FileChannel.open(file)) {
             return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (OverlappingFileLockException embeddedServer) {
+            return true;
         }
     }
 }

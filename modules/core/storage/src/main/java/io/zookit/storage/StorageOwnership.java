@@ -7,14 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Records which storage plugin owns a server's directories, and which entries in them belong to each plugin that has
@@ -90,7 +88,12 @@ public final class StorageOwnership {
         String owner = entries.getOrDefault(OWNER, "");
         // The server records any other owner together with its paths.
         boolean isDamaged = owner.isEmpty() || (!isStandard(owner) && entries.containsKey(EXCLUSIVE));
-        return isDamaged && storages().isEmpty() && withData().size() == 1;
+        return isDamaged
+                && storages().isEmpty()
+                && DirectoryInventory.scan(this, StoredData.MAPDB, id -> false)
+                                .withData()
+                                .size()
+                        == 1;
     }
 
     /** Durably records the selected storage as the owner. Call this while the storage is open. */
@@ -117,7 +120,11 @@ public final class StorageOwnership {
         if (!isStandard(name)) {
             entries.put(PATHS + name, String.join(SEPARATOR, topLevelNames(declared)));
         }
-        if (wasExclusive || (othersWithData(name).isEmpty() && !paths(name).isEmpty())) {
+        if (wasExclusive
+                || (DirectoryInventory.scan(this, name, id -> false)
+                                .othersWithData(name)
+                                .isEmpty()
+                        && !paths(name).isEmpty())) {
             entries.put(EXCLUSIVE, name);
         } else if (before.isEmpty() && isStandard(name)) {
             // The directory stays as an earlier release has left it.
@@ -133,7 +140,7 @@ public final class StorageOwnership {
     }
 
     /** Returns the recorded owner, whether or not it still has files. */
-    public Optional<String> recordedOwner() {
+    Optional<String> recordedOwner() {
         return Optional.ofNullable(entries.get(OWNER));
     }
 
@@ -142,46 +149,13 @@ public final class StorageOwnership {
         return recordedOwner().filter(owner -> owner.equals(entries.get(EXCLUSIVE)));
     }
 
-    /** Returns the standard storages that have a log or a snapshot, and the recorded ones that have files. */
-    public Set<String> withData() throws IOException {
-        Set<String> found = new TreeSet<>();
-        for (Path directory : directories) {
-            for (StoredData data : StoredData.in(directory)) {
-                found.add(data.storage());
-            }
-        }
-        for (String storage : storages()) {
-            if (!paths(storage).isEmpty()) {
-                found.add(storage);
-            }
-        }
-        return found;
-    }
-
-    /** Like {@link #withData}, without a storage and those that use its files. */
-    public Set<String> othersWithData(String storage) throws IOException {
-        Set<String> others = new TreeSet<>();
-        for (String other : withData()) {
-            if (!other.equals(storage) && Collections.disjoint(paths(storage), paths(other))) {
-                others.add(other);
-            }
-        }
-        return others;
-    }
-
-    /** Returns whether a conversion has left the data of a standard storage behind as outdated. */
-    public boolean isConverted(String storage) throws IOException {
-        return !exclusiveOwner().equals(Optional.of(storage))
-                && paths(storage).stream()
-                        .anyMatch(path -> Files.exists(path.resolve("value." + StoredExtent.GIVEN_TO)));
-    }
-
     /** Returns the standard storage whose directory a plugin uses by delegating to it, or else the plugin's own name. */
     public String formatOf(String name, Storage storage) throws IOException {
         if (!isStandard(name) && storage.paths().isEmpty()) {
             String location = String.valueOf(storage.location());
             for (String standard : List.of("mapdb", "files")) {
-                for (Path path : paths(standard)) {
+                for (Path entry : paths(standard)) {
+                    Path path = MapdbLayout.folderOf(standard, entry);
                     if (location.contains(path.toString())
                             || location.contains(path.toRealPath().toString())) {
                         return standard;
@@ -198,6 +172,8 @@ public final class StorageOwnership {
             for (Path directory : directories) {
                 if (absolute(directory).equals(absolute(path).getParent())) {
                     names.add(String.valueOf(absolute(path).getFileName()));
+                } else if (absolute(MapdbLayout.inside(directory)).equals(absolute(path))) {
+                    names.add(StoredData.APACHE_FOLDER);
                 }
             }
         }
@@ -206,6 +182,10 @@ public final class StorageOwnership {
 
     private static Path absolute(Path path) {
         return path.toAbsolutePath().normalize();
+    }
+
+    List<Path> directories() {
+        return directories;
     }
 
     boolean exists() {
@@ -230,25 +210,30 @@ public final class StorageOwnership {
                 .toList();
     }
 
-    /** Returns the existing files and directories of a storage, as {@link Storage#paths} specifies them. */
+    /** Returns a storage's existing entries of the data directories. For {@code version-2/mapdb-1}, that is all of {@code version-2}. */
     public List<Path> paths(String storage) throws IOException {
         List<Path> paths = new ArrayList<>();
         for (Path directory : directories) {
-            try (Stream<Path> all = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-                all.filter(path -> belongsTo(storage, path)
-                                && directories.stream()
-                                        .noneMatch(root -> absolute(root).startsWith(absolute(path))))
-                        .sorted()
-                        .forEach(paths::add);
+            for (Path path : Directories.list(directory)) {
+                if (belongsTo(storage, path)
+                        && directories.stream().noneMatch(root -> absolute(root).startsWith(absolute(path)))) {
+                    paths.add(path);
+                }
             }
         }
         return paths;
     }
 
-    private boolean belongsTo(String storage, Path path) {
+    private boolean belongsTo(String storage, Path path) throws IOException {
         String name = String.valueOf(path.getFileName());
         if (!declared(storage).isEmpty()) {
             return declared(storage).contains(name);
+        }
+        if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
+            return storage.equals(StoredData.MAPDB)
+                    || (storage.equals(StoredData.FILES)
+                            && (recordedOwner().equals(Optional.of(storage))
+                                    || FolderContent.of(path).isUsed()));
         }
         String named = new StoredData(path, 0).storage();
         if (isStandard(storage) || isStandard(named)) {

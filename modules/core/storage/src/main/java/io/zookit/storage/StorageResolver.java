@@ -27,7 +27,7 @@ public final class StorageResolver {
             return config;
         }
         try {
-            String storage = standardStorage(config, StorageOwnership.read(config));
+            String storage = standardStorage(config, DirectoryInventory.scan(config));
             return storage.equals(StorageSelection.name(config))
                     ? config
                     : config.withDefaultPlugin(PluginKind.STORAGE.word(), storage);
@@ -43,43 +43,49 @@ public final class StorageResolver {
         return owner.isPresent() ? config.withDefaultPlugin(PluginKind.STORAGE.word(), owner.get()) : resolve(config);
     }
 
-    /** Returns the standard storages that have data which no conversion has outdated. */
-    public static List<String> candidates(StorageOwnership ownership) throws IOException {
-        List<String> found = new ArrayList<>();
-        for (String storage : ownership.withData()) {
-            if (STANDARD.contains(storage) && !ownership.isConverted(storage)) {
-                found.add(storage);
-            }
-        }
-        return found;
+    /** Returns the storages whose data a tool could mean, if it is given only the directories. */
+    public static List<String> existing(DirectoryInventory inventory) {
+        List<String> current = inventory.pluginOwner().map(List::of).orElse(candidates(inventory));
+        return current.isEmpty()
+                ? inventory.folders().stream()
+                        .filter(FolderContent::hasData)
+                        .map(FolderContent::storage)
+                        .distinct()
+                        .sorted()
+                        .toList()
+                : current;
     }
 
-    private static String standardStorage(Config config, StorageOwnership ownership) throws IOException {
-        List<String> candidates = candidates(ownership);
+    /** Returns the standard storages that have data which no conversion has outdated. */
+    private static List<String> candidates(DirectoryInventory inventory) {
+        return inventory.withData().stream()
+                .filter(storage ->
+                        STANDARD.contains(storage) && !inventory.converted().contains(storage))
+                .toList();
+    }
+
+    private static String standardStorage(Config config, DirectoryInventory inventory) throws IOException {
+        List<String> candidates = candidates(inventory);
         if (candidates.size() == 1) {
             return candidates.get(0);
         }
-        Optional<String> owner = ownership.exclusiveOwner().filter(STANDARD::contains);
-        if (owner.isPresent() || !ownership.withData().isEmpty()) {
+        Optional<String> owner =
+                inventory.recordedOwner().filter(name -> inventory.isExclusive() && STANDARD.contains(name));
+        if (owner.isPresent() || !inventory.withData().isEmpty()) {
             return owner.orElse(StoredData.MAPDB);
         }
         for (String storage : STANDARD) {
-            for (Path folder : ownership.paths(storage)) {
-                // A directory that cannot be listed may have data, and opening it reports the error.
-                if (!Files.isReadable(folder)
-                        || new StoredData(folder, 0).hasValues()
-                        || Files.exists(folder.resolve("acceptedEpoch"))) {
-                    return storage;
-                }
+            if (inventory.foldersOf(storage).stream().anyMatch(FolderContent::isUsed)) {
+                return storage;
             }
         }
         boolean hasNoOtherPlace = !Files.isWritable(config.dataLogDir())
                 && Files.isWritable(config.dataLogDir().resolve(StoredData.APACHE_FOLDER))
-                && ownership.paths(StoredData.MAPDB).isEmpty();
+                && inventory.pathsOf(StoredData.MAPDB).isEmpty();
         return (hasNoOtherPlace || !separateApacheFolders(config).isEmpty()) ? StoredData.FILES : StoredData.MAPDB;
     }
 
-    /** Returns each {@code version-2} that is a symbolic link or a mount point, whose volume any other storage would not use. */
+    /** Returns each {@code version-2} that is a symbolic link or a mount point, whose volume a storage outside it would not use. */
     public static List<Path> separateApacheFolders(Config config) throws IOException {
         List<Path> separate = new ArrayList<>();
         for (Path directory : Directories.of(config)) {

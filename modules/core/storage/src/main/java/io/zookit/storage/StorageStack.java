@@ -22,19 +22,24 @@ public final class StorageStack {
     private final Config config;
     private final List<String> layers;
     private final int codecs;
+    private final boolean isInApacheFolder;
     private @Nullable Storage top;
 
     public StorageStack(Config config) {
         this.config = config;
         layers = StorageSelection.layers(config);
         codecs = StorageSelection.codecs(config).size();
+        isInApacheFolder = StorageSelection.name(config).equals(StoredData.MAPDB) && MapdbLayout.isInside(config);
     }
 
     /**
      * Returns a storage plugin's data or log directory. Encoded data is in a subdirectory, where neither the storage without
-     * its codecs nor another server implementation finds it.
+     * its codecs nor another server implementation finds it. See also {@link MapdbLayout}.
      */
     public Path directory(String id, Path configured) {
+        if (isInApacheFolder && id.equals(StoredData.MAPDB)) {
+            return configured.resolve(StoredData.APACHE_FOLDER);
+        }
         return codecs > 0 && layers.indexOf(id) <= codecs
                 ? configured.resolve(StorageSelection.name(config))
                 : configured;

@@ -1,12 +1,10 @@
 package io.zookit.storage;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,13 +32,10 @@ public record StoredData(Path folder, long newestName) {
     public static final String MAPDB = "mapdb";
 
     /** The directories of the standard storages. */
-    public static final Set<String> STANDARD_FOLDERS = Set.of("mapdb-1", APACHE_FOLDER);
+    public static final Set<String> STANDARD_FOLDERS = Set.of(MapdbLayout.FOLDER, APACHE_FOLDER);
 
     /** A plugin's id and format version. An operator's {@code backup-1} has that form too, so it proves nothing. */
     private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)-[0-9]{1,3}");
-
-    private static final Pattern FILE =
-            Pattern.compile("(?:log\\.([0-9a-fA-F]{1,16})|snapshot\\.([0-9a-fA-F]{1,16})(?:\\.gz|\\.snappy)?)");
 
     /**
      * Returns the directories of the standard storages that contain log or snapshot files, sorted by name.
@@ -54,25 +49,10 @@ public record StoredData(Path folder, long newestName) {
 
     /** Like {@link #in(Path)}, and includes the directories {@code ID-VERSION} of the plugins with certain ids. */
     public static List<StoredData> in(Path directory, Predicate<String> plugins) throws IOException {
-        List<StoredData> found = new ArrayList<>();
-        for (Path folder : Files.isDirectory(directory) ? list(directory) : List.<Path>of()) {
-            String id = new StoredData(folder, -1).storage();
-            if (id.isEmpty() || !Files.isDirectory(folder)) {
-                continue;
-            }
-            long newest = -1;
-            try {
-                for (Path file : list(folder)) {
-                    newest = Math.max(newest, zxidOf(file));
-                }
-            } catch (AccessDeniedException | NoSuchFileException notOurs) {
-                continue;
-            }
-            if (newest >= 0 && (isStandardFolder(folder) || plugins.test(id))) {
-                found.add(new StoredData(folder, newest));
-            }
-        }
-        return found;
+        return FolderContent.in(directory, plugins).stream()
+                .filter(FolderContent::hasData)
+                .map(FolderContent::data)
+                .toList();
     }
 
     /**
@@ -83,6 +63,9 @@ public record StoredData(Path folder, long newestName) {
      * @throws IOException if the directory cannot be read
      */
     public static Path folder(Path directory, String storage) throws IOException {
+        if (storage.equals(MAPDB) && Files.isDirectory(MapdbLayout.inside(directory))) {
+            return MapdbLayout.inside(directory);
+        }
         return list(directory).stream()
                 .filter(folder -> new StoredData(folder, -1).storage().equals(storage) && Files.isDirectory(folder))
                 .filter(folder -> isStandardFolder(folder) || !StorageOwnership.isStandard(storage))
@@ -108,11 +91,21 @@ public record StoredData(Path folder, long newestName) {
 
     /** Returns the zxid in the name of a log or snapshot file, or -1 for any other file. */
     public static long zxidOf(Path file) {
-        Matcher name = FILE.matcher(String.valueOf(file.getFileName()));
-        if (!name.matches()) {
-            return -1;
+        return zxidOf(String.valueOf(file.getFileName()));
+    }
+
+    /** Uses no regular expression, because a startup may read tens of thousands of names. */
+    static long zxidOf(String name) {
+        boolean isSnapshot = name.startsWith("snapshot.");
+        int start = name.indexOf('.') + 1;
+        int end = isSnapshot && (name.endsWith(".gz") || name.endsWith(".snappy"))
+                ? name.lastIndexOf('.')
+                : name.length();
+        boolean isValid = (isSnapshot || name.startsWith("log.")) && start < end && end - start <= 2 * Long.BYTES;
+        for (int index = start; isValid && index < end; index++) {
+            isValid = HexFormat.isHexDigit(name.charAt(index));
         }
-        return Long.parseUnsignedLong(name.group(1) == null ? name.group(2) : name.group(1), 16);
+        return isValid && !name.equals(RollbackMarker.GUARD) ? HexFormat.fromHexDigitsToLong(name, start, end) : -1;
     }
 
     /** Returns the id of the storage that owns this directory, or an empty string if the name does not identify one. */
@@ -125,20 +118,5 @@ public record StoredData(Path folder, long newestName) {
     /** Returns whether a path has the name of a standard storage's directory. */
     public static boolean isStandardFolder(Path path) {
         return STANDARD_FOLDERS.contains(String.valueOf(path.getFileName()));
-    }
-
-    /** Returns whether the directory has log files. */
-    public boolean hasLog() throws IOException {
-        return Files.isDirectory(folder)
-                && files().stream()
-                        .anyMatch(file -> String.valueOf(file.getFileName()).startsWith("log."));
-    }
-
-    /** Returns whether the directory has values of Zookit. Those are all that a member has during its repair. */
-    public boolean hasValues() throws IOException {
-        return Files.isReadable(folder)
-                && list(folder).stream()
-                        .map(file -> String.valueOf(file.getFileName()))
-                        .anyMatch(name -> name.startsWith("value."));
     }
 }

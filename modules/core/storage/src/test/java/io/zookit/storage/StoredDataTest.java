@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,5 +22,24 @@ class StoredDataTest {
         assertEquals(directory.resolve("mapdb-1"), StoredData.folder(directory, "mapdb"));
         assertEquals(directory, StoredData.folder(directory, "journal"), "a file is no folder");
         assertEquals(directory, StoredData.folder(directory, "memory"));
+    }
+
+    @Test
+    void onlyLogsAndSnapshotsHaveAZxid() {
+        for (String name :
+                List.of("log.aB", "log.00000000000000ab", "snapshot.ab", "snapshot.ab.gz", "snapshot.ab.snappy")) {
+            assertEquals(0xab, StoredData.zxidOf(name), name);
+        }
+        for (String name : List.of(
+                "log.00",
+                "log.",
+                "log.1.gz",
+                "log.+1",
+                "log.000000000000000ab",
+                "snapshot.gz",
+                "snapshot.-2",
+                "value.1")) {
+            assertEquals(-1, StoredData.zxidOf(name), name);
+        }
     }
 }

@@ -114,12 +114,13 @@ public final class LogPlace {
                 null);
     }
 
-    /** Returns the marker without the subdirectory that a codec adds to both directories, such as {@code encrypted+mapdb}. */
+    /** Returns the marker without the subdirectory that the server adds to both directories, such as {@code encrypted+mapdb}. */
     private String notedSetting() {
         String path = String.valueOf(noted);
-        String codec = data.getFileSystem().getSeparator()
+        String parent = data.getFileSystem().getSeparator()
                 + Objects.requireNonNullElse(data.getParent(), data).getFileName();
-        return codec.contains("+") && path.endsWith(codec) ? path.substring(0, path.length() - codec.length()) : path;
+        boolean isAdded = parent.contains("+") || data.endsWith("version-2/mapdb-1");
+        return isAdded && path.endsWith(parent) ? path.substring(0, path.length() - parent.length()) : path;
     }
 
     /** Records that the log has files. Call this once the first file is durable, or after opening a non-empty log. */

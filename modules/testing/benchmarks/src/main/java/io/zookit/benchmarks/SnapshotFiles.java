@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -46,7 +47,9 @@ final class SnapshotFiles {
     /** Returns the snapshots by zxid, including one that Apache ZooKeeper is still writing. */
     static NavigableMap<Long, Path> all(Path dataDir) throws IOException {
         NavigableMap<Long, Path> files = new TreeMap<>();
-        for (Path directory : list(dataDir)) {
+        List<Path> directories = new ArrayList<>(list(dataDir));
+        directories.add(dataDir.resolve("version-2/mapdb-1"));
+        for (Path directory : directories) {
             for (Path file : Files.isDirectory(directory) ? list(directory) : List.<Path>of()) {
                 Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
                 if (name.matches()) {

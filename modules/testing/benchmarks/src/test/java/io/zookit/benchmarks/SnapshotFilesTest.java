@@ -24,7 +24,7 @@ class SnapshotFilesTest {
 
     @Test
     void aZookitSnapshotIsCompleteWhenItHasItsFinalName() throws IOException {
-        Path directory = Files.createDirectory(data.resolve("mapdb-1"));
+        Path directory = Files.createDirectories(data.resolve("version-2/mapdb-1"));
         Files.writeString(data.resolve("myid"), "1");
         Files.writeString(directory.resolve("snapshot.0000000100000002"), "blocks");
         Files.writeString(directory.resolve("unfinished.snapshot.0000000100000009"), "blocks");

@@ -6,11 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.ToolRun;
+import io.zookit.config.Config;
+import io.zookit.kernel.PluginSource;
+import io.zookit.server.DataDirectoryException;
+import io.zookit.server.ZookitServer;
+import io.zookit.server.repair.DataReset;
+import io.zookit.server.repair.DirectorySite;
+import io.zookit.spi.PluginContext;
+import io.zookit.spi.ServerClock;
+import io.zookit.spi.Setting;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredExtent;
@@ -22,14 +33,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which storage a server uses, and what it does beside the data of another. After each step, the check agrees with the startup. */
 @Tag("slow")
@@ -41,8 +56,12 @@ class DirectoriesTest {
 
     private final Znodes znodes = new Znodes();
 
+    /** With {@code RECORDS}, the folder is beside {@code version-2}, as release 1.2.0 has created it. */
     private Server written(Layout layout) throws IOException {
         Server server = new Server(directory, layout);
+        if (layout == Layout.RECORDS) {
+            Files.createDirectory(server.dataDir.resolve(MapdbLayout.FOLDER));
+        }
         write(server);
         return server;
     }
@@ -95,7 +114,7 @@ class DirectoriesTest {
 
         rename(server, "version-2", "backup-1");
         server.start().stop();
-        assertTrue(Files.notExists(server.dataDir.resolve("mapdb-1")));
+        assertTrue(Files.notExists(MapdbLayout.inside(server.dataDir)));
     }
 
     @Test
@@ -106,6 +125,10 @@ class DirectoriesTest {
         try (ServerSocket zookeeper = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             assertThrows(TransportException.class, server.set("clientPort", zookeeper.getLocalPort())::start);
             server.convertFrom("files").expect(3, "is in use");
+            server.tool("force-quorum", "--yes").expect(3, "is in use");
+            server.tool("salvage", "--yes").expect(3, "is in use");
+            server.tool("resync").expect(3, "is in use");
+            assertThrows(StorageException.class, () -> DataReset.run(server.config(), true, id -> false));
         }
         before.assertUnchanged(server.dataDir);
     }
@@ -123,22 +146,26 @@ class DirectoriesTest {
         write(server);
     }
 
-    @Test
-    void restoredFilesStopTheStartupWhateverTheirZxids() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"mapdb-1", "version-2/mapdb-1"})
+    void restoredFilesStopTheStartupWhateverTheirZxids(String folder) throws IOException {
         Server server = written(Layout.FILES);
         rename(server, "version-2", "backup-1");
         try (server) {
             new Znodes().write(server.set(KEY, "mapdb").start(), 10);
         }
-        Directories.delete(server.dataDir.resolve("version-2"));
+        rename(server, "version-2", "current");
         rename(server, "backup-1", "version-2");
+        rename(server, "current/mapdb-1", folder);
+        RollbackMarker.writeGuards(server.config());
 
         for (String storage : Arrays.asList("files", "mapdb", null)) {
             assertRefused(server.set(KEY, storage), "several storages have data");
         }
         server.convertFrom("files", "--set-aside").expect(3, "has newer data");
-        rename(server, "mapdb-1", "unwanted-1");
+        rename(server, folder, "unwanted-1");
         write(server);
+        assertEquals(znodes.count(), readByZooKeeper(server));
     }
 
     @ParameterizedTest
@@ -239,7 +266,7 @@ class DirectoriesTest {
             ensemble.server(3).awaitServing();
             member.tool("resync", "--server", ensemble.addresses()).expect(0, "Start the server");
             znodes.assertComplete(member.start());
-            assertTrue(Files.notExists(member.dataDir.resolve("mapdb-1")));
+            assertTrue(Files.notExists(MapdbLayout.inside(member.dataDir)));
         }
     }
 
@@ -283,10 +310,10 @@ class DirectoriesTest {
     void theSourceOfAConversionIsNeverHidden() throws IOException {
         Server server = written(Layout.FILES).set(KEY, null);
         server.convertFrom("files").expect(0, "compared");
-        rename(server, "mapdb-1", "trial");
+        rename(server, "version-2/mapdb-1", "trial");
         assertRefused(server, "is missing");
 
-        rename(server, "trial", "mapdb-1");
+        rename(server, "trial", "version-2/mapdb-1");
         rename(server, server.setAside().get(0).getFileName().toString(), "data.until-20200101-000000");
         assertRefused(server, "has writes from after its conversion");
     }
@@ -310,9 +337,12 @@ class DirectoriesTest {
         Path volume = Files.createDirectory(directory.resolve("volume"));
         Files.createSymbolicLink(Files.createDirectories(server.dataDir).resolve("version-2"), volume);
         write(server);
-        assertTrue(Files.notExists(server.dataDir.resolve("mapdb-1")));
+        assertTrue(Files.notExists(MapdbLayout.inside(server.dataDir)));
         assertEquals(znodes.count(), readByZooKeeper(server));
-        server.convertFrom("files").expect(0, "the converted data is outside it");
+        server.convertFrom("files").expect(0, "compared");
+        write(server);
+        assertTrue(MapdbLayout.isIn(volume));
+        server.set(KEY, FileEngine.ID).convertFrom("mapdb").expect(0, "the converted data is outside it");
         write(server);
     }
 
@@ -351,10 +381,121 @@ class DirectoriesTest {
             member.awaitStored(member.zxid());
             member.stop();
             member.set(KEY, null).convertFrom("files").expect(0, "compared");
-            rename(member, "mapdb-1", "lost");
+            rename(member, "version-2/mapdb-1", "lost");
             assertRefused(member, "To copy the data from the other members");
-            Files.delete(RollbackMarker.in(member.dataDir));
+            Directories.delete(member.dataDir.resolve("version-2/log.00"));
             znodes.assertComplete(member.start());
         }
+    }
+
+    @Test
+    void theLayoutCanBeChangedInBothDirections() throws IOException {
+        Server server = written(Layout.BLOCKS).set(KEY, null);
+        Path logs = server.config().dataLogDir();
+        Files.move(MapdbLayout.inside(logs), logs.resolve("mapdb-1"));
+        assertRefused(server, "both inside and beside");
+        server.tool("salvage", "--yes").expect(3, "both inside and beside");
+        Files.move(MapdbLayout.inside(server.dataDir), server.dataDir.resolve("mapdb-1"));
+        write(server);
+        server.tool("check-config").expect(0, "saves nothing");
+        assertEquals(List.of(RollbackMarker.in(server.dataDir)), Directories.list(server.dataDir.resolve("version-2")));
+
+        rename(server, "mapdb-1", "version-2/mapdb-1");
+        write(server);
+        assertTrue(Files.notExists(RollbackMarker.in(server.dataDir)));
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RECORDS, mapdb-1", "BLOCKS, version-2/mapdb-1"})
+    void settingTheDataAsideKeepsTheLayoutAndStopsZooKeeper(Layout layout, String folder) throws IOException {
+        Server server = written(layout);
+        Files.createDirectories(server.dataDir.resolve("data.until-20200101-000000/mapdb-1"));
+        new DirectorySite(server.config(), ServerClock.system(), server::storage)
+                .setAside(Map.of("unsynced", new byte[1]));
+        assertTrue(Files.notExists(server.dataDir.resolve(folder)));
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        assertTrue(server.storage()
+                .location()
+                .contains(server.dataDir.resolve(folder).toString()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RECORDS, mapdb-1", "BLOCKS, version-2/mapdb-1"})
+    void aSalvageKeepsTheLayout(Layout layout, String folder) throws IOException {
+        Server server = written(layout);
+        try (server) {
+            server.start().awaitServing().takeSnapshot();
+            znodes.copy().write(server, 1);
+        }
+        for (String log : server.image().numbered("log")) {
+            Files.delete(server.dataDir.resolve(log));
+        }
+        server.tool("salvage", "--yes").expect(0, "The old data is kept");
+        assertTrue(Files.isDirectory(server.setAside().get(0).resolve(folder)));
+        assertTrue(server.image().newest("snapshot").startsWith(folder));
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        write(server);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECORDS", "BLOCKS"})
+    void aCleanStopRestoresADeletedMarker(Layout layout) throws IOException {
+        Server server = written(layout);
+        try (server) {
+            server.start();
+            for (Path root : Directories.of(server.config())) {
+                RollbackMarker.deleteIn(root.resolve("version-2"));
+            }
+        }
+        assertThrows(IOException.class, () -> readByZooKeeper(server));
+    }
+
+    @Test
+    void aPluginThatDelegatesToMapdbNeedsTheFolderBesideVersion2() throws IOException {
+        Server server = written(Layout.BLOCKS);
+        PluginSource plugins = PluginSource.several(
+                StoragePlugins.on(server.disk), new PluginSource.Instances(List.of(new Delegating())));
+        Config config = server.set(KEY, "delegating")
+                .set("storage.mapdb.snapshotFormat", null)
+                .config();
+        String refusal = assertThrows(DataDirectoryException.class, () -> ZookitServer.start(config, plugins))
+                .getMessage();
+        assertTrue(refusal.contains("Set plugin.storage=mapdb"), refusal);
+        write(server.set(KEY, "mapdb"));
+        rename(server, "version-2/mapdb-1", "mapdb-1");
+        try (ZookitServer running = ZookitServer.start(config, plugins)) {
+            assertFalse(running.isStopped());
+            assertTrue(server.hasMetric("znode_count", znodes.count() + 5), () -> server.command("mntr"));
+        }
+    }
+
+    private record Delegating(String id, StorageProvider mapdb) implements StorageProvider {
+        Delegating() {
+            this(
+                    "delegating",
+                    ServiceLoader.load(StorageProvider.class).stream()
+                            .map(ServiceLoader.Provider::get)
+                            .filter(provider -> provider.id().equals("mapdb"))
+                            .findFirst()
+                            .orElseThrow());
+        }
+
+        @Override
+        public List<Setting> settings() {
+            return mapdb.settings();
+        }
+
+        @Override
+        public Storage create(PluginContext context) {
+            return mapdb.create(context);
+        }
+    }
+
+    @Test
+    void aMigratedServerIsToldWhatANewDiskChanges() throws IOException {
+        Server server = written(Layout.FILES);
+        assertFalse(server.tool("check-config").output().contains("a server that starts empty"));
+        server.set(KEY, null).tool("check-config").expect(0, "a server that starts empty");
     }
 }

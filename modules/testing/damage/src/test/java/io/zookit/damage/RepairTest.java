@@ -17,6 +17,8 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
+import io.zookit.storage.StoredData;
 import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -91,7 +94,8 @@ class RepairTest {
             znodes.assertComplete(member);
 
             assertFalse(member.setAside().isEmpty());
-            String stored = Files.readString(member.dataDir.resolve("mapdb-1/value.snapshotFormat"));
+            String stored =
+                    Files.readString(StoredData.folder(member.dataDir, "mapdb").resolve("value.snapshotFormat"));
             assertTrue(stored.endsWith(layout.format), stored);
         }
     }
@@ -120,7 +124,7 @@ class RepairTest {
             znodes.write(member, 10);
             member.awaitStored(member.zxid());
             member.stop();
-            FileDamage.FLIP_AT_START.apply(member, "mapdb-1/" + value, new byte[0]);
+            FileDamage.FLIP_AT_START.apply(member, "version-2/mapdb-1/" + value, new byte[0]);
             znodes.assertComplete(member.start());
             assertEquals(1, member.setAside().size());
         }
@@ -132,7 +136,7 @@ class RepairTest {
             Server member = ensemble.server(1);
             damage(member);
             for (int id = 2; id <= 3; id++) {
-                Files.move(ensemble.server(id).dataDir.resolve("mapdb-1"), directory.resolve("lost" + id));
+                Files.move(ensemble.server(id).dataDir.resolve("version-2/mapdb-1"), directory.resolve("lost" + id));
             }
             ensemble.start(2, 3);
             new Znodes().write(ensemble.server(2), 20);
@@ -241,7 +245,7 @@ class RepairTest {
     void secondCopyReplacesADeletedMembership() throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
             Server member = withOutdatedLines(ensemble.server(1));
-            Files.delete(member.dataDir.resolve("mapdb-1/value.membership"));
+            Files.delete(member.dataDir.resolve("version-2/mapdb-1/value.membership"));
             ensemble.start(2, 3);
             assertEquals(Role.FOLLOWING, member.start().awaitServing().role());
         }
@@ -262,7 +266,8 @@ class RepairTest {
             }
             Path logs = member.dataDir.resolve("txn");
             Files.move(
-                    logs.resolve(member.setAside().get(0).getFileName()).resolve("mapdb-1"), logs.resolve("mapdb-1"));
+                    logs.resolve(member.setAside().get(0).getFileName()).resolve("version-2/mapdb-1"),
+                    logs.resolve("version-2/mapdb-1"));
 
             member.tool("force-quorum", "--yes").expect(3, "a repair was interrupted");
             member.tool("check-config").expect(0, "a repair was interrupted");
@@ -274,13 +279,16 @@ class RepairTest {
         }
     }
 
-    @Test
-    void movingTheFilesBackUndoesAnInterruptedRepair() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+    @ParameterizedTest
+    @CsvSource({"FILES, version-2", "BLOCKS, version-2/mapdb-1"})
+    void movingTheFilesBackUndoesAnInterruptedRepair(Layout layout, String folder) throws IOException {
+        try (Ensemble ensemble = filled(layout, 3)) {
             Server member = ensemble.server(1);
             new DirectorySite(member.config(), ServerClock.system(), member::storage)
                     .setAside(Map.of(StoredValue.UNSYNCED.key(), new byte[1]));
-            Files.move(member.setAside().get(0).resolve("mapdb-1"), member.dataDir.resolve("mapdb-1"));
+            for (Path root : Directories.of(member.config())) {
+                Files.move(root.resolve(member.setAside().get(0).getFileName()).resolve(folder), root.resolve(folder));
+            }
 
             member.start().awaitStatus("integrity=ok");
             assertFalse(Files.exists(member.dataDir.resolve("repair-journal")));

@@ -3,8 +3,8 @@ package io.zookit.server.repair;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
-import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
@@ -39,7 +39,8 @@ public final class DataReset {
         }
         for (Path directory : Directories.of(config)) {
             StoredData.in(directory, id -> ownership.storages().contains(id) || plugins.test(id))
-                    .forEach(data -> paths.add(data.folder()));
+                    .forEach(data -> paths.add(directory.resolve(
+                            directory.relativize(data.folder()).getName(0))));
         }
         if (!force && (!paths.isEmpty() || DataSwap.isPending(config))) {
             Path directory = paths.stream()
@@ -58,9 +59,7 @@ public final class DataReset {
         if (force) {
             paths.addAll(ownership.paths(StoredData.MAPDB));
         }
-        if (StorageLocks.isHeld(paths)) {
-            throw refusal("A server uses " + config.dataDir() + ": stop it first");
-        }
+        RunningServerGuard.requireStopped(config, plugins);
         for (Path path : paths) {
             delete(path);
         }
@@ -75,13 +74,12 @@ public final class DataReset {
 
     /** Keeps a mount point, and the copies that have been set aside in a directory. */
     private static void delete(Path path) throws IOException {
-        boolean hasCopies = Directories.list(path).stream()
-                .anyMatch(entry -> SetAsideDirectories.isName(String.valueOf(entry.getFileName())));
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && (hasCopies || FolderMoves.staysInPlace(path))) {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                && (staysInPlace(path) || staysInPlace(path.resolve(MapdbLayout.FOLDER)))) {
             for (Path entry : FolderMoves.content(path)) {
-                Directories.delete(entry);
+                delete(entry);
             }
-            Files.deleteIfExists(path.resolve(RollbackMarker.NAME));
+            RollbackMarker.deleteIn(path);
         } else {
             Directories.delete(path);
         }
@@ -89,5 +87,12 @@ public final class DataReset {
 
     private static StorageException refusal(String message) {
         return new StorageException(message, null);
+    }
+
+    private static boolean staysInPlace(Path folder) throws IOException {
+        return Files.isDirectory(folder)
+                && (FolderMoves.staysInPlace(folder)
+                        || Directories.list(folder).stream()
+                                .anyMatch(entry -> SetAsideDirectories.isName(String.valueOf(entry.getFileName()))));
     }
 }

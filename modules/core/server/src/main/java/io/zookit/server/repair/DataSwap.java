@@ -3,6 +3,7 @@ package io.zookit.server.repair;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StorageOwnership;
@@ -25,11 +26,11 @@ import java.util.regex.Pattern;
  * the name for the old data, the number of data directories, the time of the last write
  * to the old data, and {@code INDEX/NAME} for each old entry of a data directory.
  *
- * <p>Apache ZooKeeper and earlier releases ignore the journal. So new data is in place before another storage's is removed,
- * a log before its snapshots, and snapshots are removed before their log.
+ * <p>Apache ZooKeeper and earlier releases ignore the journal. So a {@link RollbackMarker} is written before
+ * {@code version-2} is emptied, a log is in place before its snapshots, and snapshots are removed before their log.
  */
 public final class DataSwap {
-    public static final String STAGING = "unfinished.rebuild";
+    public static final String STAGING = Directories.STAGING;
 
     static final String JOURNAL = "swap-journal";
     private static final String FORMAT = "zookit-swap-1";
@@ -55,12 +56,17 @@ public final class DataSwap {
     /** Throws a {@link StorageException} if a swap {@linkplain #isPending is pending}. */
     public static void requireNonePending(Config config) {
         if (isPending(config)) {
-            throw new StorageException(
-                    "zkTool.sh " + new DataSwap(config).pendingCommand().split(" ", 2)[0]
-                            + " was interrupted while it replaced the data in " + config.dataDir()
-                            + ". No data is lost. Repeat that command to complete it",
-                    null);
+            throw interruption(config);
         }
+    }
+
+    /** Returns the error for a pending swap. */
+    public static StorageException interruption(Config config) {
+        return new StorageException(
+                "zkTool.sh " + new DataSwap(config).pendingCommand().split(" ", 2)[0]
+                        + " was interrupted while it replaced the data in " + config.dataDir()
+                        + ". No data is lost. Repeat that command to complete it",
+                null);
     }
 
     /** Returns the text with which the pending swap was committed: the name of a command, and any details after a space. */
@@ -88,9 +94,10 @@ public final class DataSwap {
                 if (isReused || isUnrelated) {
                     continue;
                 }
-                Optional<String> obstacle = paths.contains(path)
-                        ? FolderMoves.obstacle(path)
-                        : Optional.of("it is in the way, and the storage has not declared it");
+                Optional<String> obstacle =
+                        paths.contains(path) || (StoredData.isStandardFolder(path) && Files.isDirectory(path))
+                                ? FolderMoves.obstacle(path)
+                                : Optional.of("it is in the way, and the storage has not declared it");
                 if (obstacle.isPresent()) {
                     throw new IOException(path + " cannot be set aside: " + obstacle.get());
                 }
@@ -168,14 +175,10 @@ public final class DataSwap {
     }
 
     private void setAside(Path path, String name) throws IOException {
-        boolean needsMarker = RollbackMarker.in(config.dataDir()).startsWith(path);
-        if (needsMarker && FolderMoves.staysInPlace(path)) {
+        if (RollbackMarker.in(config.dataDir()).startsWith(path)) {
             RollbackMarker.write(config.dataDir());
         }
         FolderMoves.setAside(path, name);
-        if (needsMarker) {
-            RollbackMarker.write(config.dataDir());
-        }
     }
 
     private void requireUnchanged(Journal journal) throws IOException {
@@ -213,8 +216,15 @@ public final class DataSwap {
     private static long writtenMillis(List<Path> paths) throws IOException {
         long latest = 0;
         for (Path path : paths) {
-            for (Path file : StoredData.isStandardFolder(path) ? new StoredData(path, 0).files() : List.<Path>of()) {
-                latest = Math.max(latest, Files.getLastModifiedTime(file).toMillis());
+            for (Path folder : StoredData.isStandardFolder(path)
+                    ? List.of(path, path.resolve(MapdbLayout.FOLDER))
+                    : List.<Path>of()) {
+                for (Path file : Directories.list(folder)) {
+                    if (StoredData.zxidOf(file) >= 0) {
+                        latest =
+                                Math.max(latest, Files.getLastModifiedTime(file).toMillis());
+                    }
+                }
             }
         }
         return latest;

@@ -8,6 +8,7 @@ import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import java.io.IOException;
@@ -98,6 +99,14 @@ public final class DirectorySite implements StorageSite {
     public synchronized void restoreDirectories() {
         if (folders != null) {
             folders.restore();
+            try {
+                RollbackMarker.writeGuards(config);
+            } catch (IOException failure) {
+                LOG.warn(
+                        "Cannot restore version-2/{}: {}. The next stop or startup retries",
+                        RollbackMarker.GUARD,
+                        failure.toString());
+            }
         }
     }
 

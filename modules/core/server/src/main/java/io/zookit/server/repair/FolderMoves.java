@@ -1,9 +1,11 @@
 package io.zookit.server.repair;
 
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StoredData;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AtomicMoveNotSupportedException;
@@ -17,13 +19,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Moves a storage's top-level file or directory, durably. Repeating a move completes it. A directory that cannot be renamed, such as a
- * mount point, stays in place and has its content moved.
+ * mount point, stays in place and has its content moved. So does one with a {@link RollbackMarker}, which must never be missing.
  */
 final class FolderMoves {
     private static final String UNFINISHED = ".tmp";
@@ -33,14 +38,20 @@ final class FolderMoves {
             "lock.claim",
             StorageAdapters.LOCK_FILE,
             StorageAdapters.LOCK_FILE + ".claim",
+            RollbackMarker.GUARD,
             RollbackMarker.NAME);
 
     private FolderMoves() {}
 
+    /** Returns whether an entry is a lock, a marker, or part of the file system. */
+    static boolean isNoData(Path entry) {
+        return NO_DATA.contains(name(entry));
+    }
+
     /** Returns the entries of a directory that belong to its storage: the snapshots, the log, and then the rest. */
     static List<Path> content(Path folder) throws IOException {
         return Directories.list(folder).stream()
-                .filter(entry -> !NO_DATA.contains(name(entry))
+                .filter(entry -> !isNoData(entry)
                         && !name(entry).equals(".snapshot")
                         && !name(entry).contains(SetAsideDirectories.MARK))
                 .sorted(Comparator.comparingInt(FolderMoves::rank).thenComparingLong(StoredData::zxidOf))
@@ -75,7 +86,8 @@ final class FolderMoves {
 
     /** Returns why a path cannot be set aside, as a phrase without paths. */
     static Optional<String> obstacle(Path path) throws IOException {
-        if ((Files.isDirectory(path) && !Files.isWritable(path))
+        if (Stream.of(path, path.resolve(MapdbLayout.FOLDER))
+                        .anyMatch(folder -> Files.isDirectory(folder) && !Files.isWritable(folder))
                 || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
             return Optional.of("the storage directory or its parent is not writable");
         }
@@ -105,44 +117,84 @@ final class FolderMoves {
 
     /** Returns where a path has been set aside under a name, if that move is complete. */
     static Optional<Path> keptIn(Path path, String name) {
-        return Stream.of(path.resolveSibling(name).resolve(name(path)), path.resolve(name))
+        return Stream.of(
+                        path.resolveSibling(name).resolve(name(path)),
+                        path.resolve(name),
+                        path.resolve(MapdbLayout.FOLDER).resolve(name))
                 .filter(kept -> Files.exists(kept, LinkOption.NOFOLLOW_LINKS))
                 .findFirst();
     }
 
     /** Returns whether any content has been set aside under a name inside a directory. */
     static boolean hasMovedContent(Path folder, String name) throws IOException {
-        return !Directories.list(folder.resolve(name)).isEmpty()
-                || !Directories.list(folder.resolve(name + UNFINISHED)).isEmpty();
+        for (Path entry : Directories.list(folder.resolve(name))) {
+            // An empty version-2 remains when an operator moves mapdb-1 back.
+            if (!name(entry).startsWith(StoredData.APACHE_FOLDER)
+                    || !Directories.list(entry).isEmpty()) {
+                return true;
+            }
+        }
+        return !Directories.list(folder.resolve(name + UNFINISHED)).isEmpty();
+    }
+
+    /** Returns whether a move of a directory's content has been interrupted. */
+    static boolean isUnfinished(Path folder, String name) {
+        return Files.exists(folder.resolve(name + UNFINISHED))
+                || Files.exists(folder.resolveSibling(name).resolve(name(folder) + UNFINISHED));
     }
 
     /** Moves a path into a new directory beside it, or else only its content, inside it if possible. Returns the new place. */
     static Path setAside(Path path, String name) throws IOException {
+        Path inner = path.resolve(MapdbLayout.FOLDER);
+        boolean isOnlyInner = path.endsWith(StoredData.APACHE_FOLDER)
+                && Files.isDirectory(inner)
+                && new StoredData(path, 0).files().isEmpty();
+        if (isOnlyInner && staysInPlace(inner)) {
+            return setContentAside(inner, name);
+        }
         if (staysInPlace(path)) {
             return setContentAside(path, name);
         }
         Path subdirectory = path.resolveSibling(name);
+        Path unfinished = subdirectory.resolve(name(path) + UNFINISHED);
         Directories.create(subdirectory);
         try {
-            return rename(path, subdirectory.resolve(name(path)));
+            boolean isMarked = RollbackMarker.find(path).isPresent();
+            if (isMarked) {
+                moveContent(path, unfinished);
+            }
+            return rename(isMarked ? unfinished : path, subdirectory.resolve(name(path)));
         } catch (IOException failure) {
             // An empty subdirectory would count as a repair.
-            var unused = subdirectory.toFile().delete();
+            Stream.of(unfinished, subdirectory).map(Path::toFile).forEach(File::delete);
             // An overlay file system cannot rename the directories of its lower layer.
             if (failure instanceof AtomicMoveNotSupportedException && Files.isDirectory(path)) {
-                return setContentAside(path, name);
+                return setContentAside(isOnlyInner ? inner : path, name);
             }
             throw failure;
         }
     }
 
     /** The snapshots go first, because a snapshot without its log would look like complete, older data. */
+    private static void moveContent(Path folder, Path to) throws IOException {
+        Directories.create(to);
+        // Other directories beside mapdb-1 are the operator's.
+        boolean isGuarded = Files.exists(folder.resolve(RollbackMarker.GUARD));
+        Map<Integer, List<Path>> byRank = content(folder).stream()
+                .filter(entry -> !isGuarded || entry.endsWith(MapdbLayout.FOLDER) || !Files.isDirectory(entry))
+                .collect(Collectors.groupingBy(FolderMoves::rank, TreeMap::new, Collectors.toList()));
+        for (List<Path> entries : byRank.values()) {
+            for (Path entry : entries) {
+                Files.move(entry, to.resolve(name(entry)), StandardCopyOption.ATOMIC_MOVE);
+            }
+            Directories.force(to);
+            Directories.force(folder);
+        }
+    }
+
     private static Path setContentAside(Path folder, String name) throws IOException {
         Path unfinished = folder.resolve(name + UNFINISHED);
-        Directories.create(unfinished);
-        for (Path entry : content(folder)) {
-            rename(entry, unfinished.resolve(name(entry)));
-        }
+        moveContent(folder, unfinished);
         if (canKeepOldData(folder)) {
             return rename(unfinished, folder.resolve(name));
         }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * the name of the subdirectory, and {@code NAME HEX} for each value.
  */
 record RepairJournal(String subdirectory, Map<String, byte[]> values) {
-    static final String FILE = "repair-journal";
+    static final String FILE = Directories.REPAIR_JOURNAL;
     private static final String FORMAT = "zookit-repair-1";
 
     static Optional<RepairJournal> read(Path dataDir) throws IOException {

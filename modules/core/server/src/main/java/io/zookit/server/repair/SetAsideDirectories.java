@@ -2,6 +2,9 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.storage.Directories;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.MapdbLayout;
+import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -44,19 +47,23 @@ public final class SetAsideDirectories {
     }
 
     /** Returns the directories that can have such a subdirectory; see {@link FolderMoves}. */
-    private List<Path> parents() throws IOException {
-        List<Path> parents = new ArrayList<>(Directories.of(config));
-        parents.addAll(paths());
-        parents.add(config.dataDir().resolve(StoredData.APACHE_FOLDER));
+    private Set<Path> parents() throws IOException {
+        Set<Path> parents = paths();
+        for (Path root : Directories.of(config)) {
+            parents.addAll(List.of(root, root.resolve(StoredData.APACHE_FOLDER), MapdbLayout.inside(root)));
+        }
         return parents;
     }
 
     /** Returns the names of the existing subdirectories. */
     private Set<String> names() throws IOException {
+        return namesIn(parents());
+    }
+
+    private static Set<String> namesIn(Set<Path> parents) throws IOException {
         Set<String> names = new TreeSet<>();
-        for (Path parent : parents()) {
-            for (Path entry : Files.isReadable(parent) ? Directories.list(parent) : List.<Path>of()) {
-                String name = String.valueOf(entry.getFileName());
+        for (Path parent : parents) {
+            for (String name : Files.isReadable(parent) ? Directories.names(parent) : List.<String>of()) {
                 if (name.startsWith(PREFIX) && isName(name)) {
                     names.add(name);
                 }
@@ -65,11 +72,12 @@ public final class SetAsideDirectories {
         return names;
     }
 
-    /** Returns the copies of {@code version-2} that have been set aside in the data directory, oldest first. */
+    /** Returns the copies of ZooKeeper's files that have been set aside in the data directory, oldest first. */
     public List<Path> apacheCopies() throws IOException {
         Path folder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
-        return names().stream()
+        return namesIn(Set.of(config.dataDir(), folder)).stream()
                 .flatMap(name -> FolderMoves.keptIn(folder, name).stream())
+                .filter(copy -> !MapdbLayout.isIn(copy))
                 .toList();
     }
 
@@ -116,8 +124,9 @@ public final class SetAsideDirectories {
         return Files.isReadable(subdirectory)
                 && !Directories.list(subdirectory).isEmpty()
                 && !ownPaths().isEmpty()
-                && ownPaths().stream()
-                        .allMatch(path -> FolderMoves.keptIn(path, name).isEmpty());
+                && ownPaths().stream().allMatch(path -> FolderMoves.keptIn(path, name)
+                        .filter(copy -> MapdbLayout.isIn(copy) == MapdbLayout.isIn(path))
+                        .isEmpty());
     }
 
     /** Returns the existing files and directories of the configured storage. */
@@ -127,11 +136,9 @@ public final class SetAsideDirectories {
 
     /** Returns what has to be moved. The source of an earlier conversion would otherwise seem to have the only data. */
     Set<Path> paths() throws IOException {
-        StorageOwnership ownership = StorageOwnership.read(config);
-        Set<Path> paths = new TreeSet<>(ownPaths());
-        for (String storage : ownership.withData()) {
-            paths.addAll(ownership.paths(storage));
-        }
+        DirectoryInventory inventory = DirectoryInventory.scan(config);
+        Set<Path> paths = new TreeSet<>(inventory.pathsOf(StorageSelection.name(config)));
+        inventory.withData().forEach(storage -> paths.addAll(inventory.pathsOf(storage)));
         return paths;
     }
 
@@ -139,11 +146,6 @@ public final class SetAsideDirectories {
     Optional<RepairJournal> journal() throws IOException {
         Optional<RepairJournal> journal = RepairJournal.read(config.dataDir());
         return journal.isPresent() && isUsed(journal.get().subdirectory()) ? journal : Optional.empty();
-    }
-
-    /** Returns the subdirectory into which an interrupted repair has moved files, if there is one. */
-    public Optional<String> interruptedRepair() throws IOException {
-        return journal().map(RepairJournal::subdirectory);
     }
 
     private boolean isUsed(String name) throws IOException {
@@ -172,8 +174,14 @@ public final class SetAsideDirectories {
         if (obstacle.isPresent()) {
             throw new IOException(obstacle.get());
         }
+        RollbackMarker.writeGuards(config);
+        Set<Path> paths = paths();
+        Directories.of(config).stream()
+                .map(root -> root.resolve(StoredData.APACHE_FOLDER))
+                .filter(folder -> FolderMoves.isUnfinished(folder, name))
+                .forEach(paths::add);
         List<Path> moved = new ArrayList<>();
-        for (Path path : paths()) {
+        for (Path path : paths) {
             // After its move, a path belongs to the new storage.
             if (FolderMoves.keptIn(path, name).isEmpty()) {
                 moved.add(FolderMoves.setAside(path, name));

@@ -3,6 +3,7 @@ package io.zookit.server.repair;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
@@ -46,7 +47,11 @@ final class StorageFolders {
             for (Path path :
                     StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(storage)) {
                 if (restores || Files.exists(path.resolve(StorageAdapters.LOCK_FILE))) {
-                    for (Path folder : List.of(path, storage.equals(format) ? path : StoredData.folder(path, format))) {
+                    for (Path folder : List.of(
+                            path,
+                            storage.equals(format)
+                                    ? MapdbLayout.folderOf(storage, path)
+                                    : StoredData.folder(path, format))) {
                         folders.put(folder, identity(folder));
                     }
                 }

@@ -2,7 +2,6 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.operator.HistoryJobs;
-import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -110,8 +109,7 @@ public final class UnencodedData {
                 continue;
             }
             if (isUnencoded(entry, name, directory) && roots.stream().noneMatch(root -> root.startsWith(entry))) {
-                if (!Files.isDirectory(entry)
-                        || list(entry).stream().anyMatch(file -> !file.endsWith(RollbackMarker.NAME))) {
+                if (!Files.isDirectory(entry) || list(entry).stream().anyMatch(file -> !FolderMoves.isNoData(file))) {
                     found.add(entry);
                 }
             } else if (depth < DEPTH_MAX && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {

@@ -99,6 +99,14 @@ public final class CreatedFiles {
                 .toList());
     }
 
+    /** Deletes those of some directories that are new and empty. */
+    void removeIfEmpty(List<Path> folders) {
+        remove(folders.stream()
+                .map(folder -> folder.toAbsolutePath().normalize())
+                .filter(folder -> !before.containsKey(folder) && all(folder, 1).size() == 1)
+                .toList());
+    }
+
     /**
      * Cleans up after a failed attempt to open a storage: deletes new directories that contain only empty files. Files
      * created by a running server that holds the lock are left alone.

@@ -5,6 +5,7 @@ import io.zookit.integrity.Damage;
 import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.IntegrityOptions;
+import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
@@ -50,9 +51,8 @@ public final class DataCheck implements AutoCloseable {
      * @param mayLock whether to check a storage without a read-only view too
      */
     public static Result run(DataLocation place, boolean mayLock, ToolContext context) {
-        Optional<String> interrupted = place.interruptedRepair();
-        if (interrupted.isPresent()) {
-            return new Result(List.of(Problem.warning(interrupted.get())), true);
+        if (DirectoryState.read(place.config()) instanceof DirectoryState.InterruptedRepair repair) {
+            return new Result(List.of(Problem.warning(DataLocation.describe(repair))), true);
         }
         if (!place.hasFolder()
                 || (!mayLock && place.loadForReading(context).readOnlyView().isEmpty())) {

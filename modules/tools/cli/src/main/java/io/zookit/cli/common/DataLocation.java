@@ -9,21 +9,23 @@ import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.InstalledStorages;
 import io.zookit.server.repair.IntegritySettings;
-import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.server.repair.RunningServerGuard;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.LostLog;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageResolver;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -31,8 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,8 +43,9 @@ import java.util.stream.Stream;
  *
  * @param text the location as given on the command line
  * @param config the configuration of a server that uses this data
+ * @param server the configuration as it was written, which has the client port even if another storage was specified
  */
-public record DataLocation(String text, Config config) {
+public record DataLocation(String text, Config config, Config server) {
     /** The help text of a parameter that specifies a location. */
     public static final String HELP =
             "[STORAGE:]zoo.cfg, or [STORAGE:]DATADIR[,DATALOGDIR] such as files:/var/lib/zookeeper";
@@ -53,6 +54,10 @@ public record DataLocation(String text, Config config) {
     public static final String APACHE_STORAGE = StoredData.FILES;
 
     private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
+
+    public DataLocation(String text, Config config) {
+        this(text, config, config);
+    }
 
     /**
      * @param text {@code [STORAGE:]FILE} for a configuration file, or {@code [STORAGE:]DATADIR[,DATALOGDIR]}; the
@@ -64,7 +69,7 @@ public record DataLocation(String text, Config config) {
 
     /** Returns this location with the storage that a server would use. */
     public DataLocation resolved() {
-        return new DataLocation(text, StorageResolver.resolve(config));
+        return new DataLocation(text, StorageResolver.resolve(config), server);
     }
 
     /** Like {@link #parse}, for new data: without {@code plugin.storage}, a configuration file means the default storage. */
@@ -96,7 +101,8 @@ public record DataLocation(String text, Config config) {
                         .set("plugin.storage", storage)
                         .dataDir(config.dataDir())
                         .set("dataLogDir", config.dataLogDir().toAbsolutePath())
-                        .build());
+                        .build(),
+                server);
     }
 
     /** Returns the location of the same storage, without its wrappers, in a subdirectory of each data directory. */
@@ -133,23 +139,18 @@ public record DataLocation(String text, Config config) {
         }
         Config config = Config.of(Map.of("dataDir", names[0], "dataLogDir", names[names.length - 1]));
         try {
-            StorageOwnership ownership = StorageOwnership.read(config);
-            Optional<String> owner = DataSwap.isPending(config)
-                    ? ownership.recordedOwner().or(() -> Optional.of(APACHE_STORAGE))
-                    : ownership.owner();
-            Set<String> found =
-                    new TreeSet<>(owner.isPresent() ? List.of(owner.get()) : StorageResolver.candidates(ownership));
-            for (Path directory : found.isEmpty() ? Directories.of(config) : List.<Path>of()) {
-                StoredData.in(directory, InstalledStorages.of(config, context.pluginSource()))
-                        .forEach(data -> found.add(data.storage()));
-            }
+            DirectoryInventory inventory =
+                    DirectoryInventory.scan(config, InstalledStorages.of(config, context.pluginSource()));
+            List<String> found = DataSwap.isPending(config)
+                    ? List.of(inventory.recordedOwner().orElse(APACHE_STORAGE))
+                    : StorageResolver.existing(inventory);
             if (found.size() != 1) {
                 throw new ToolException(text
                         + (found.isEmpty()
                                 ? " holds no data"
                                 : " holds the data of " + found + ". Specify STORAGE:" + text));
             }
-            return found.iterator().next() + ":" + text;
+            return found.get(0) + ":" + text;
         } catch (IOException e) {
             throw new ToolException(text + " cannot be read: " + e);
         }
@@ -189,42 +190,14 @@ public record DataLocation(String text, Config config) {
 
     /** Like {@link #readComplete}, but for writing. As at a startup, an incomplete last write is then truncated. */
     public Opened open(ToolContext context) {
-        requireNoZooKeeper();
+        requireStopped();
         readComplete(context).close();
         return openForWriting(context);
     }
 
-    /** Fails if Apache ZooKeeper visibly uses these files. */
-    public void requireNoZooKeeper() {
-        ProcessHandle.allProcesses().filter(this::hasLogOpen).findAny().ifPresent(process -> {
-            throw new ToolException(text + " is in use by process " + process.pid()
-                    + ", which has its log open; nothing was changed. Stop that process first");
-        });
-    }
-
-    /** Detects a running Apache ZooKeeper, which does not lock its directories. Only Linux shows the open files. */
-    private boolean hasLogOpen(ProcessHandle process) {
-        if (process.equals(ProcessHandle.current())) {
-            return false;
-        }
-        try (Stream<Path> descriptors = Files.list(Path.of("/proc", Long.toString(process.pid()), "fd"))) {
-            String logs = config.dataLogDir()
-                    .resolve(StoredData.APACHE_FOLDER)
-                    .toRealPath()
-                    .resolve("log.")
-                    .toString();
-            return descriptors.anyMatch(descriptor -> linkTarget(descriptor).startsWith(logs));
-        } catch (IOException | UncheckedIOException notVisible) {
-            return false;
-        }
-    }
-
-    private static String linkTarget(Path descriptor) {
-        try {
-            return Files.readSymbolicLink(descriptor).toString();
-        } catch (IOException closed) {
-            return "";
-        }
+    /** Fails if a server uses these directories. Every command that changes data calls this before it opens a storage. */
+    public void requireStopped() {
+        RunningServerGuard.requireStopped(server);
     }
 
     private Opened requireData(Opened opened) {
@@ -238,33 +211,41 @@ public record DataLocation(String text, Config config) {
     /** Closes an empty storage, and deletes what opening it has created. A server may be writing another storage's files. */
     public void discard(Opened empty) {
         List<Path> own = new ArrayList<>(empty.files().paths());
-        own.addAll(paths());
+        own.addAll(folders());
         try {
             empty.close();
         } finally {
             empty.newcomers().removeBelow(own);
+            empty.newcomers()
+                    .removeIfEmpty(own.stream().map(MapdbLayout::entryOf).toList());
         }
     }
 
     /** Describes a repair that has moved some or all of the files, and has not started the new storage yet. */
-    public Optional<String> interruptedRepair() {
-        try {
-            return new SetAsideDirectories(config)
-                    .interruptedRepair()
-                    .map(name -> "a repair was interrupted, and has moved files to the subdirectory " + name
-                            + " of the data directories. The server continues it when it starts. To use the old data instead, move those"
-                            + " files back, in place of any new ones");
-        } catch (IOException e) {
-            throw new ToolException(text + " cannot be read: " + e);
+    static String describe(DirectoryState.InterruptedRepair repair) {
+        return "a repair was interrupted, and has moved files to the subdirectory " + repair.subdirectory()
+                + " of the data directories. The server continues it when it starts. To use the old data instead, move those"
+                + " files back, in place of any new ones";
+    }
+
+    /** Fails if the files are partly moved. Unlike a server, a tool may choose among several storages. */
+    public void requireFilesInPlace() {
+        DirectoryState state = DirectoryState.read(config);
+        if (state instanceof DirectoryState.InterruptedSwap) {
+            throw DataSwap.interruption(config);
+        }
+        if (state instanceof DirectoryState.InterruptedRepair repair) {
+            throw new ToolException(text + ": " + describe(repair));
+        }
+        if (state.equals(new DirectoryState.Refused(DirectoryState.Reason.TWO_LAYOUTS, storage()))) {
+            throw new ToolException(text + " has files both inside and beside version-2: " + folders()
+                    + ". See zkTool.sh check-config");
         }
     }
 
-    /** Fails if a data directory is missing, or the files are partly set aside. */
+    /** Fails if a data directory is missing, or the files are partly moved. */
     public void requireDirectories() {
-        DataSwap.requireNonePending(config);
-        interruptedRepair().ifPresent(problem -> {
-            throw new ToolException(text + ": " + problem);
-        });
+        requireFilesInPlace();
         for (Path directory : directories()) {
             if (!Files.isDirectory(directory)) {
                 throw new ToolException(directory + " does not exist: " + text + " contains no data");
@@ -354,11 +335,18 @@ public record DataLocation(String text, Config config) {
         }
     }
 
+    /** Like {@link #paths}, with {@code version-2/mapdb-1} in place of its parent. */
+    public List<Path> folders() {
+        return paths().stream()
+                .map(entry -> MapdbLayout.folderOf(storage(), entry))
+                .toList();
+    }
+
     /** Returns those files of this storage that are named like ZooKeeper's logs and snapshots. */
     public List<Path> files() {
         List<Path> files = new ArrayList<>();
         try {
-            for (Path path : paths()) {
+            for (Path path : folders()) {
                 if (Files.isDirectory(path)) {
                     // An encoded storage is one level down.
                     for (StoredData data :
@@ -411,7 +399,7 @@ public record DataLocation(String text, Config config) {
     /** Returns whether the files cannot be locked by this user, and are not locked by a server. */
     private boolean isReadOnlyCopy() {
         try {
-            List<Path> paths = paths();
+            List<Path> paths = folders();
             return !paths.stream().allMatch(Files::isWritable) && !StorageLocks.isHeld(paths);
         } catch (IOException e) {
             throw new ToolException(text + " cannot be read: " + e);
@@ -428,7 +416,7 @@ public record DataLocation(String text, Config config) {
             newcomers.giveToOwners();
             if (e instanceof StorageException
                     && mayOmitLogDirectory()
-                    && paths().stream().anyMatch(path -> Files.exists(path.resolve(LostLog.MARKER)))) {
+                    && folders().stream().anyMatch(path -> Files.exists(path.resolve(LostLog.MARKER)))) {
                 throw new ToolException(text + " was written with a separate dataLogDir. Specify " + storage()
                         + ":PATH/zoo.cfg, or " + storage() + ":" + config.dataDir() + ",DATALOGDIR");
             }

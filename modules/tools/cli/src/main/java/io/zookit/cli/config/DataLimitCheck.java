@@ -11,6 +11,7 @@ import io.zookit.integrity.InspectedData;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.RunningServerGuard;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageOwnership;
@@ -59,7 +60,7 @@ final class DataLimitCheck {
             if (LocalServer.of(place).isPresent()) {
                 return Result.notCompared(", because a running server has this storage open");
             }
-            if (!ServerMemory.fitsTwice() && ServerCheck.isClientPortInUse(place.config())) {
+            if (!ServerMemory.fitsTwice() && RunningServerGuard.isClientPortInUse(place.config())) {
                 return Result.notCompared(
                         ", because a server is running and the memory is too small for a second heap");
             }

@@ -3,7 +3,7 @@ package io.zookit.cli.config;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
-import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
@@ -126,10 +126,11 @@ final class MigrationNotes {
     }
 
     private void files() {
-        if (!has("plugin.storage")) {
+        if (!StorageSelection.isExplicit(config)) {
             add(
-                    "a server that starts empty stores its data in mapdb-1. To use version-2 and the jobs that read it, set plugin.storage=files");
-        } else if (usesFiles(config)) {
+                    "a server that starts empty, such as a member with a new disk, stores its data in version-2/mapdb-1, in another format. For jobs that read single files, set plugin.storage=files");
+        }
+        if (usesFiles(config)) {
             add(
                     "version-2 records where the log ends. A job that restores files must delete value.durablePosition and value.committed there");
         }
@@ -160,7 +161,7 @@ final class MigrationNotes {
 
     private static Set<String> storagesWithData(Config config) {
         try {
-            return StorageOwnership.read(config).withData();
+            return DirectoryInventory.scan(config).withData();
         } catch (IOException unreadable) {
             // Only a check that needs no access to the data gets here.
             return Set.of();

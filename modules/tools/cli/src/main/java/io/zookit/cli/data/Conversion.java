@@ -7,8 +7,6 @@ import io.zookit.cli.common.Progress;
 import io.zookit.cli.common.StoredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
-import io.zookit.cli.config.ServerCheck;
-import io.zookit.config.Config;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.StoredValues;
@@ -103,10 +101,9 @@ final class Conversion {
         }
         long nowMillis = Surroundings.ofMachine("tool").clock().wallMillis();
         DataReplacement replacement = new DataReplacement(target);
-        target.requireNoZooKeeper();
+        target.requireStopped();
         if (inPlace) {
-            origin.requireNoZooKeeper();
-            requireFreeClientPort();
+            origin.requireStopped();
         }
         ConversionTarget replaced = new ConversionTarget(context, origin, target, setAside);
         try (DataLocation.Opened source = origin.readComplete(context)) {
@@ -127,8 +124,8 @@ final class Conversion {
                     throw new ToolException(origin.text()
                             + " was written during the conversion; nothing was changed. Stop its server first");
                 }
-                out.println(
-                        "compared: " + sum + ", now in " + target.load(context).location());
+                out.println("compared: " + sum + ", now in "
+                        + copy.location().replace(File.separator + DataSwap.STAGING, ""));
                 out.flush();
             });
         } catch (OutOfMemoryError tooLarge) {
@@ -162,18 +159,6 @@ final class Conversion {
                 .toString();
     }
 
-    /** Apache ZooKeeper takes no lock, and has no log open before its first write. */
-    private void requireFreeClientPort() {
-        String file = origin.text().replaceFirst("^" + DataLocation.APACHE_STORAGE + ":", "");
-        if (origin.storage().equals(DataLocation.APACHE_STORAGE)
-                && new File(file).isFile()
-                && ServerCheck.isClientPortInUse(Config.read(List.of(file), context.serverProperties()))) {
-            throw new ToolException(
-                    "the client port of " + file
-                            + " is in use; nothing was changed. Stop the server first. If that server has other data, specify files:DATADIR,DATALOGDIR");
-        }
-    }
-
     /** A source without local files cannot be set aside. */
     private void markConverted() {
         try (DataLocation.Opened source = origin.openForWriting(context)) {
@@ -193,14 +178,14 @@ final class Conversion {
             out.println("start the server with plugin.storage=" + target.storage()
                     + (StorageOwnership.isStandard(target.storage()) ? ", or without that key" : ""));
         }
-        if (origin.storage().equals(DataLocation.APACHE_STORAGE)
-                && !target.storage().equals(origin.storage())) {
+        boolean isOutside = target.paths().stream().noneMatch(path -> path.endsWith(StoredData.APACHE_FOLDER));
+        if (isOutside && StorageOwnership.isStandard(origin.storage())) {
             out.println(
                     "WARNING: " + origin.config().dataDir().resolve(StoredData.APACHE_FOLDER)
                             + " will no longer be updated, so backup jobs that copy it will not save the current data."
                             + " Switch them to zkTool.sh backup, and replace ZooKeeper's cleanup job with autopurge.purgeInterval=1");
         }
-        if (!target.storage().equals(DataLocation.APACHE_STORAGE)) {
+        if (isOutside) {
             for (Path folder : StorageResolver.separateApacheFolders(target.config())) {
                 out.println(
                         "WARNING: " + folder

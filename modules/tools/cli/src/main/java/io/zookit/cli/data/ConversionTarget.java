@@ -7,6 +7,7 @@ import io.zookit.config.Config;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredExtent;
@@ -25,9 +26,7 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
     }
 
     private void checkAll(Storage source) throws IOException {
-        target.interruptedRepair().ifPresent(problem -> {
-            throw new ToolException(target.text() + ": " + problem);
-        });
+        target.requireFilesInPlace();
         boolean inPlace = origin.isBeside(target);
         if (inPlace && origin.storage().equals(target.storage())) {
             throw new ToolException(
@@ -39,7 +38,7 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
             check(own, target, false);
         }
         Config config = target.config();
-        for (String storage : ownership.othersWithData(target.storage())) {
+        for (String storage : DirectoryInventory.scan(config).othersWithData(target.storage())) {
             if (!inPlace || !storage.equals(ownership.formatOf(origin.storage(), source))) {
                 DataLocation other = new DataLocation(
                         storage + ":" + config.dataDir(),
@@ -75,7 +74,7 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
         }
         if (origin.isBeside(target) && isNewer(other, own)) {
             throw new ToolException(old.text() + " (" + other + ") has newer data than " + origin.text() + " (" + own
-                    + "); nothing was changed. To lose the newer data, first move " + old.paths()
+                    + "); nothing was changed. To lose the newer data, first move " + old.folders()
                     + " to another directory");
         }
     }

@@ -42,7 +42,7 @@ final class DataReplacement {
         if (!(command + " ").startsWith(name + " ")) {
             DataSwap.requireNonePending(place.config());
         }
-        place.requireNoZooKeeper();
+        place.requireStopped();
         new DataReplacement(place).complete().forEach(folder -> out.println("The old data is kept in " + folder + "."));
         out.println("Completed the interrupted replacement of the data in "
                 + place.config().dataDir() + ".");

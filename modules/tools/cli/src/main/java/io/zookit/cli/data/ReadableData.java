@@ -100,7 +100,7 @@ record ReadableData(
 
     private static <T> T with(DataLocation place, ToolContext context, BiFunction<Storage, InspectedData, T> reader) {
         place.requireDirectories();
-        place.requireNoZooKeeper();
+        place.requireStopped();
         CreatedFiles created = CreatedFiles.since(place.directories());
         try (DataLocation.Opened files = new DataLocation.Opened(
                         new LostLog(place.config()).asDamage(place.loadForReading(context)), created);

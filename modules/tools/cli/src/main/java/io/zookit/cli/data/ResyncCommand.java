@@ -48,7 +48,7 @@ public final class ResyncCommand extends EnsembleCommand {
     public Integer call() throws InterruptedException {
         DataLocation data = DataLocation.parse(file, context());
         data.requireDirectories();
-        data.requireNoZooKeeper();
+        data.requireStopped();
         if (!data.hasFolder()) {
             throw data.noData();
         }

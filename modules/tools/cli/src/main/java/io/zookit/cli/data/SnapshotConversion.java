@@ -16,6 +16,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.Directories;
 import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StoredData;
 import io.zookit.tree.BrokenSnapshotException;
 import io.zookit.wire.StoredValue;
 import java.io.IOException;
@@ -112,7 +113,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
         DirectorySync.force(original.resolveSibling(""), unsupported -> {});
     }
 
-    private static Path file(DataLocation location, long zxid) {
-        return location.config().dataDir().resolve("mapdb-1").resolve(String.format("snapshot.%016x", zxid));
+    private static Path file(DataLocation location, long zxid) throws IOException {
+        return StoredData.folder(location.config().dataDir(), STORAGE).resolve(String.format("snapshot.%016x", zxid));
     }
 }

@@ -21,6 +21,7 @@ import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredData;
@@ -152,7 +153,11 @@ final class HistoryOptions {
                 ? null
                 : Path.of(text).toAbsolutePath();
         boolean isStorageFolder = named != null && StoredData.isStandardFolder(named);
-        return DataLocation.parse(named != null && isStorageFolder ? String.valueOf(named.getParent()) : text, context);
+        return DataLocation.parse(
+                named != null && isStorageFolder
+                        ? String.valueOf(MapdbLayout.entryOf(named).getParent())
+                        : text,
+                context);
     }
 
     private @Nullable IndexDirectory indexes(

@@ -13,6 +13,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.Storage;
+import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageComparison;
 import io.zookit.storage.StoredExtent;
 import io.zookit.wire.JuteWriter;
@@ -101,7 +102,7 @@ final class StoragesOfOneServerTest {
     private void assertOnlyStorage(String storage) throws IOException {
         DataLocation place = DataLocation.parse(directory.toString(), tools);
         assertEquals(storage, place.storage());
-        assertEquals(Set.of(storage), place.ownership().withData());
+        assertEquals(Set.of(storage), DirectoryInventory.scan(place.config()).withData());
         assertEquals(Optional.of(storage), place.ownership().exclusiveOwner());
     }
 
@@ -149,7 +150,7 @@ final class StoragesOfOneServerTest {
                 2,
                 folders.stream().filter(name -> name.startsWith("data.until-")).count(),
                 folders::toString);
-        assertTrue(folders.containsAll(List.of("mapdb-1", "version-2")), folders::toString);
+        assertTrue(Files.isDirectory(directory.resolve("version-2/mapdb-1")), folders::toString);
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.zookit.model.Permissions;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.RollbackMarker;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.io.IOException;
@@ -105,8 +104,8 @@ final class FileToolsTest {
 
     private static Path only(Path directory, String prefix) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            List<Path> found = files.filter(file ->
-                            file.getFileName().toString().startsWith(prefix) && !file.endsWith(RollbackMarker.NAME))
+            List<Path> found = files.filter(
+                            file -> file.getFileName().toString().startsWith(prefix) && Files.isRegularFile(file))
                     .toList();
             assertEquals(1, found.size(), found::toString);
             return found.get(0);
