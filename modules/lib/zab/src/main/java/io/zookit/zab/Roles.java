@@ -168,6 +168,7 @@ final class Roles implements Transitions {
         effects.discardsHistoryFor(serverId);
         effects.electionStarted("this server has discarded its history");
         storage.discard();
+        election.eligibility().historyDiscardedFor(serverId);
         election.vote(Vote.NONE);
         look();
     }

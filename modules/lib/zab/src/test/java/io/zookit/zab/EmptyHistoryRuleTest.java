@@ -3,6 +3,7 @@ package io.zookit.zab;
 import static io.zookit.zab.NodeHistory.acceptedFollower;
 import static io.zookit.zab.NodeHistory.servingFollower;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When a learner discards a history that contains only sessions. */
@@ -22,6 +23,28 @@ class EmptyHistoryRuleTest {
     void aVoteThatArrivesDuringATruncationTakesEffectAtTheSynchronization() {
         afterAVoteDuringATruncation("origin 0").assertEffect("from -2 DIFF 1/9", DISCARD);
         afterAVoteDuringATruncation("origin 5").assertIgnores("from -2 DIFF 1/9");
+    }
+
+    @Test
+    void ofTwoStandaloneHistoriesWithoutWritesExactlyOneIsDiscarded() {
+        for (String emptyVote : List.of("AMONG_EMPTY", "ALWAYS", "NEVER")) {
+            NodeHistory tried = triedStandalone("write - empty " + emptyVote);
+            tried.assertEffect("vote 1 LOOKING 1 0/2 round 1 epoch 0 origin 6 write -", DISCARD);
+            tried.assertIgnores("vote 1 LOOKING 1 0/2 round 1 epoch 0 origin 4 write -");
+            tried.assertEffect("vote 1 LOOKING 1 1/2 round 1 epoch 1 origin 4 write -", DISCARD);
+        }
+        triedStandalone("write 0/2").assertIgnores("vote 1 LOOKING 1 0/2 round 1 epoch 0 origin 6 write -");
+    }
+
+    @Test
+    void aReplacementThatWasTriedStandaloneDoesNotElectAMemberThatMayLag() {
+        triedStandalone("write - empty AMONG_EMPTY")
+                .then("vote 1 LOOKING 1 1/9 round 2 epoch 1 origin 4 write 1/5 committed", "truncated 0/0")
+                .assertEffect("reloaded", "vote to 1: LOOKING - -");
+    }
+
+    private static NodeHistory triedStandalone(String options) {
+        return new NodeHistory("server 2 of 1 2 3 log 0/2 committed - origin 5 " + options).then("start", "up 1");
     }
 
     private static NodeHistory afterAVoteDuringATruncation(String origin) {

@@ -118,6 +118,14 @@ public final class Eligibility {
         storage.syncMark().remove();
     }
 
+    /**
+     * Records that this server has discarded its sessions for another server's history. If it has only run standalone, it may replace a
+     * voter that has acknowledged the writes of that history, like any empty server.
+     */
+    public void historyDiscardedFor(long serverId) {
+        yields |= decidesWhenEmpty && storage.epochs().current() == 0 && !peers.hasNoWrites(serverId);
+    }
+
     /** Durably withdraws the right to vote, because this server cannot trust its data. */
     public void distrustData() {
         abstains = true;

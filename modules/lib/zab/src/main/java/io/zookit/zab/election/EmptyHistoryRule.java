@@ -1,5 +1,6 @@
 package io.zookit.zab.election;
 
+import io.zookit.model.Zxid;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.FirstWrite;
@@ -15,7 +16,8 @@ import io.zookit.zab.vote.ReceivedVote;
  *
  * <p>Normally a committed transaction is never discarded ({@code CommitFloor}). The exception is needed when empty
  * servers start before the server that has the real data. The empty servers can elect a leader and commit session
- * transactions, and the server with the real data could then never join the ensemble.
+ * transactions, and the server with the real data could then never join the ensemble. Neither could servers that
+ * were each tried standalone.
  *
  * <p>No client write is lost, because the discarding server has neither logged nor acknowledged one. The server keeps
  * its epochs and is then treated like any server that has lost its data. Its sessions expire.
@@ -27,7 +29,8 @@ public final class EmptyHistoryRule {
     private final boolean enabled;
 
     /**
-     * @param enabled false if the operator decides whether a member without data may vote
+     * @param enabled false if the operator decides whether a member without data may vote. The history of a standalone server
+     *     may still be discarded
      */
     EmptyHistoryRule(LocalStorage storage, MembershipTracker members, PeerHistories peers, boolean enabled) {
         this.storage = storage;
@@ -42,7 +45,7 @@ public final class EmptyHistoryRule {
      */
     boolean mayDiscard() {
         Membership proposed = members.proposed();
-        return enabled
+        return (enabled || isStandalone())
                 && storage.log().lastZxid() != 0
                 && storage.log().firstWriteZxid() == FirstWrite.NO_ZXID
                 && !storage.log().isBusy()
@@ -57,10 +60,28 @@ public final class EmptyHistoryRule {
         }
 
         if (peers.hasForeignHistory(serverId)) {
-            // If neither history contains writes, the history of the running ensemble is kept.
-            return theirs.exists() || (vote.state() == PeerState.LEADING && looking);
+            return theirs.exists() || (looking && outranks(vote));
         }
         return hasDataOfUnprovenOrigin(serverId);
+    }
+
+    /**
+     * Orders two histories without writes, so that only one side discards its own. That of a running ensemble is kept first, then that
+     * of any ensemble, and then the one with the higher origin.
+     */
+    private boolean outranks(ReceivedVote vote) {
+        if (vote.state() != PeerState.LOOKING || vote.abstains()) {
+            return vote.state() == PeerState.LEADING;
+        }
+        boolean theirsIsStandalone = vote.peerEpoch() == 0;
+        return theirsIsStandalone == isStandalone()
+                ? Long.compareUnsigned(vote.text().origin(), storage.floor().origin()) > 0
+                : isStandalone();
+    }
+
+    /** Returns whether this server has taken part in no epoch. */
+    private boolean isStandalone() {
+        return storage.epochs().current() == 0 && Zxid.epoch(storage.log().lastZxid()) == 0;
     }
 
     /**
