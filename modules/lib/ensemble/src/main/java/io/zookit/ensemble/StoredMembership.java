@@ -88,7 +88,7 @@ public final class StoredMembership {
             source = source(logged.toText());
         }
         if (source == MembershipRules.Source.STORED && configured.isUnversioned()) {
-            linesComment = MembershipRules.linesComment(configured);
+            recordLines();
         } else if (linesComment.isEmpty()) {
             linesComment = MembershipRules.NO_LINES;
         }
@@ -101,6 +101,20 @@ public final class StoredMembership {
                         null,
                         logged == null ? known : known.withUndecided(logged.toText()));
         };
+    }
+
+    /**
+     * Records that the configured lines are no edit. The line that {@code force-quorum} has written does not replace the operator's
+     * own, because a configuration manager may restore those at any time.
+     */
+    private void recordLines() {
+        String current = MembershipRules.linesComment(configured);
+        MembershipText committed = known.committed();
+        boolean isForced = committed != null
+                && committed.lines().equals(configured.lines())
+                && new StoredHistory(storage).isForcedIn(Zxid.epoch(committed.version()));
+        linesComment =
+                (isForced || linesComment.contains(current)) ? current + linesComment.replace(current, "") : current;
     }
 
     private MembershipRules.Source source(@Nullable MembershipText stored) {
@@ -270,7 +284,7 @@ public final class StoredMembership {
                 && next.version() == active.version()
                 && committed.servers().containsKey(settings.zab().serverId());
         if (configured.isUnversioned() && (supersedes || committed.lines().equals(configured.lines()))) {
-            linesComment = MembershipRules.linesComment(configured);
+            recordLines();
         }
         write(next);
     }

@@ -17,6 +17,7 @@ import io.zookit.tck.PluginUnderTest;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MembershipRules;
 import io.zookit.wire.StoredValue;
 import io.zookit.wire.TxnCodec;
 import io.zookit.zab.driver.ZabSettings;
@@ -247,6 +248,28 @@ class StoredMembershipTest {
                         "server.1=a:1:2\nversion=700000000".getBytes(StandardCharsets.UTF_8));
         new StoredHistory(storage).saveCommitted(Zxid.of(7, 1), ForcedOrigin.of(7, 42));
         assertEquals(1, open(CONFIGURED, true).start().active().voters().size());
+    }
+
+    @Test
+    void neitherTheForcedLineNorTheOldLinesAreAnEdit() {
+        Membership line = Membership.parse("server.1=a:1:2");
+        Membership forced = line.withVersion(Zxid.of(7, 1));
+        String value = MembershipRules.linesComment(CONFIGURED.toText()) + forced.text();
+        storage.values().put(StoredValue.MEMBERSHIP.key(), value.getBytes(StandardCharsets.UTF_8));
+        new StoredHistory(storage).saveCommitted(forced.version(), ForcedOrigin.of(7, 42));
+        StoredMembership survivor = open(line, true);
+        activate(survivor, survivor.start().active());
+        assertEquals(forced, open(CONFIGURED, true).start().active());
+
+        Membership grown = NEXT.withVersion(Zxid.of(8, 5));
+        activate(survivor, grown);
+        assertEquals(grown, open(CONFIGURED, true).start().active());
+        assertEquals(grown, open(line, true).start().active());
+
+        StoredMembership edited = open(EDITED, true);
+        assertEquals(EDITED, edited.start().active());
+        activate(edited, EDITED.withVersion(Zxid.of(9, 5)));
+        assertEquals(CONFIGURED, open(CONFIGURED, true).start().active());
     }
 
     @Test

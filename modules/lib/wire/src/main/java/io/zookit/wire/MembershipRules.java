@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ public final class MembershipRules {
     private static boolean areUnchanged(
             long serverId, MembershipText lines, MembershipText stored, String linesComment) {
         if (!linesComment.isEmpty()) {
-            return linesComment.equals(linesComment(lines));
+            return linesComment.contains(linesComment(lines));
         }
         // Releases up to 1.1.0 stored no hash, and an upgrade must not undo their reconfigurations.
         ServerLine own = lines.servers().get(serverId);
@@ -105,16 +106,19 @@ public final class MembershipRules {
         return line.addresses().get(0).quorum().isWildcard();
     }
 
-    /** Returns the first line of the stored value: a hash of the lines that the stored membership has superseded. */
+    /** Returns a leading line of the stored value: a hash of the lines that the stored membership has superseded. */
     public static String linesComment(MembershipText lines) {
         CRC32 hash = new CRC32();
         hash.update(String.join("\n", lines.lines()).getBytes(StandardCharsets.UTF_8));
         return LINES + Long.toHexString(hash.getValue()) + "\n";
     }
 
-    /** Returns the {@link #linesComment} in a stored value, or an empty string. */
+    /** Returns each {@link #linesComment} in a stored value. There are several after {@code force-quorum}; 1.2.0 reads only the first. */
     public static String linesCommentIn(String stored) {
-        return stored.startsWith(LINES) ? stored.substring(0, stored.indexOf('\n') + 1) : "";
+        return stored.lines()
+                .takeWhile(line -> line.startsWith(LINES))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Returns whether a membership has yet to replace the known ones. Its leader then assigns its epoch as the version. */

@@ -61,7 +61,7 @@ final class ForcedConfiguration {
 
     /** Returns the comment with which the stored membership overrides the old lines, which may be read-only or generated again. */
     String linesComment(String stored) {
-        return isDynamic ? MembershipRules.linesCommentIn(stored) : MembershipRules.linesComment(lines);
+        return (isDynamic ? MembershipRules.linesCommentIn(stored) : "") + MembershipRules.linesComment(lines);
     }
 
     /** Prints the consequence of a read-only file. */
