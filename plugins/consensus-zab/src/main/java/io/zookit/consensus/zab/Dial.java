@@ -115,7 +115,7 @@ final class Dial {
                         isOver() ? "the connection attempt was canceled" : "the connection attempt timed out");
             }
             if (attempts < ATTEMPTS_MAX) {
-                attempt(target(attempts, failed), (int) leftMillis);
+                attempt(target((int) ((timeoutMillis - leftMillis) / PACE_MILLIS), failed), (int) leftMillis);
                 attempts++;
             }
             Outcome outcome = outcomes.poll(Math.min(PACE_MILLIS, leftMillis), TimeUnit.MILLISECONDS);
@@ -129,9 +129,12 @@ final class Dial {
         throw failure;
     }
 
-    /** Selects the next address in round-robin order, skipping those that have failed. */
-    private int target(int attempt, BitSet failed) {
-        int target = attempt % targets.size();
+    /**
+     * Selects an address in round-robin order, skipping those that have failed. Only time advances the order, so that an
+     * {@linkplain #again early attempt} cannot overtake a preferred address that works.
+     */
+    private int target(int interval, BitSet failed) {
+        int target = interval % targets.size();
         while (failed.get(target)) {
             target = (target + 1) % targets.size();
         }

@@ -272,16 +272,14 @@ final class ElectionLinks implements MemberLinks.Votes {
     }
 
     /**
-     * Connects back to a server. The addresses in its initial message are used if it is not a known member. With reconfiguration they
-     * also follow the known ones: during a rolling edit, two servers disagree on an address until they have exchanged a vote.
+     * Connects back to a server. The addresses in its initial message follow the known ones, because it may have moved before
+     * this server's lines were edited.
      */
     private void dialBack(long serverId, ElectionGreeting greeting) {
         drop(serverId);
         List<Target> known = peerAddresses.election(serverId);
         Set<Target> targets = new LinkedHashSet<>(known);
-        if (known.isEmpty() || settings.zab().reconfigEnabled()) {
-            targets.addAll(claimed(greeting));
-        }
+        targets.addAll(claimed(greeting));
         Dial current = dialing.get(serverId);
         if (current == null) {
             dial(serverId, List.copyOf(targets));

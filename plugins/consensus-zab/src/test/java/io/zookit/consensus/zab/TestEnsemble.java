@@ -73,6 +73,13 @@ final class TestEnsemble implements AutoCloseable {
         return line;
     }
 
+    /** Gives a server new ports in the lines of the servers that are started from now on. */
+    void move(long id) {
+        String old = ":%d:%d:".formatted(port(id, false), port(id, true));
+        int start = members.indexOf(old);
+        members.replace(start, start + old.length(), ":%d:%d:".formatted(freePort(), freePort()));
+    }
+
     /** Starts all of them. */
     TestEnsemble startAll() {
         for (long id = 1; id <= members.toString().lines().count(); id++) {
