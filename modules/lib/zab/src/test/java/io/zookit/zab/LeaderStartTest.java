@@ -113,4 +113,13 @@ class LeaderStartTest {
                 .then("start", "vote 1 LOOKING 3 1/9 round 1 epoch 1")
                 .assertEffect("look", "LOOKING");
     }
+
+    @Test
+    void theEpochExceedsTheVersionOfAMembershipThatIsAheadOfTheData() {
+        String introduction = "from 5 FOLLOWERINFO accepted 1 server 1";
+        NodeHistory.electedLeader("reconfig on version 6/200").assertEffect(introduction, "save epochs 7 1");
+        NodeHistory.electedLeader("reconfig on version 6/0").assertEffect(introduction, "save epochs 6 1");
+        NodeHistory.electedLeader("reconfig on version 2000000000/1").assertEffect(introduction, "save epochs 2 1");
+        NodeHistory.electedLeader("version 6/200").assertEffect(introduction, "save epochs 2 1");
+    }
 }

@@ -112,4 +112,11 @@ class PendingMembershipTest {
                 .filter(effect -> effect.startsWith("members"))
                 .toList();
     }
+
+    @Test
+    void aFollowerIgnoresAReconfigurationWithAnOlderVersionAsItsLeaderDoes() {
+        NodeHistory follower =
+                NodeHistory.servingFollower("reconfig on version 6/200").then("from -1 RECONFIGURATION 2/1 2 3");
+        assertEquals(List.of("commit 2/1"), follower.effectsOf("from -1 ACTIVATE 2/1 leader 3"));
+    }
 }

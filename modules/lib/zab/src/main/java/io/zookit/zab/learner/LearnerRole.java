@@ -418,8 +418,8 @@ public final class LearnerRole extends ActiveRole {
             return;
         }
         // The reconfiguration is committed by now, so a client that requested it through this server gets its response
-        // before the server stops serving.
-        if (adopt(next) && designatedLeader != leader()) {
+        // before the server stops serving. Like every leader, this server ignores a version below the active one.
+        if (adopt(members.newest()) && designatedLeader != leader()) {
             link.abandonFor(
                     designatedLeader, "the reconfiguration gives the ensemble another leader, " + designatedLeader);
         }
