@@ -91,4 +91,12 @@ class LeaderDriverTest {
         cluster.run(3000);
         return cluster;
     }
+
+    @Test
+    void aLeaderHasAsLongToStartALogFileAsItsFollowerWouldNeed() {
+        NodeHistory slow = NodeHistory.servingLeader("")
+                .then("up 2", "propose 2/1", "time 300", "from 5 ACK 2/1", "time 600", "from 5 PONG 2/1", "time 590");
+        slow.assertEffect("appended 2/1", "commit 2/1");
+        slow.assertEffect("time 20", "role LOOKING");
+    }
 }

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class StalledVoters {
     /**
-     * The number of {@code syncLimit} periods that a Zookit follower may take for an acknowledgement. Starting a log
-     * file takes up to that many fsyncs. Unlike an Apache follower, it also limits the memory for unlogged proposals.
+     * The most fsyncs that one write needs, because it starts a log file. A Zookit follower may take that many {@code syncLimit}
+     * periods for an acknowledgement. Unlike an Apache follower, it limits the memory for unlogged proposals.
      */
-    private static final int ZOOKIT_FOLLOWER_PERIODS = 5;
+    private static final int LOG_ROLL_FSYNCS = 5;
 
     /** How many times faster than the leader's disk the followers must be for it to step down early. */
     private static final int FASTER_FACTOR = 4;
@@ -62,7 +62,7 @@ final class StalledVoters {
             quorumStalledMillis = clock.nowMillis();
         }
         for (Learner learner : learners.copy()) {
-            int periods = learner.supportsSupervision() ? ZOOKIT_FOLLOWER_PERIODS : 1;
+            int periods = learner.supportsSupervision() ? LOG_ROLL_FSYNCS : 1;
             long sinceMillis = clock.nowMillis() - periods * clock.syncMillis();
             if (quorumStalledMillis < sinceMillis && owesAckSince(learner, sinceMillis)) {
                 learners.drop(learner, "has not acknowledged a proposal within syncLimit");
@@ -83,7 +83,19 @@ final class StalledVoters {
             return true;
         }
         boolean commits = !storage.log().isBacklogFull() && quorumIsProgressing(learners::hasHistory);
-        return !commits && quorumIsProgressing(id -> learners.ofVoter(id) != null || election.isLinked(id));
+        return !commits && quorumIsProgressing(this::mayReplaceLeader);
+    }
+
+    /**
+     * Returns whether a voter is reachable, and its disk would have finished the leader's write by now. The log reports no progress
+     * while it starts a file, so a leader whose disk is merely as slow as the others looks stalled.
+     */
+    private boolean mayReplaceLeader(long serverId) {
+        Learner follower = learners.ofVoter(serverId);
+        return follower == null
+                ? election.isLinked(serverId)
+                : LOG_ROLL_FSYNCS * Math.min(follower.ackMillis(), clock.syncMillis())
+                        <= storage.stalls().waitMillis();
     }
 
     /** Returns whether a full backlog has blocked writes for half a tick, although a quorum of followers is much faster. */
