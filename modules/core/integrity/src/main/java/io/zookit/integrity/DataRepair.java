@@ -245,6 +245,7 @@ public final class DataRepair implements AutoCloseable {
                         case COMMITTED -> CommitMark.NONE.text();
                         case MEMBERSHIP -> values.membership();
                         case FORKED,
+                                BRANCHES,
                                 MEMBERSHIP_COPY,
                                 MEMBERSHIP_SETTLED,
                                 POSITION,

@@ -3,6 +3,7 @@ package io.zookit.integrity;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.wire.Branches;
 import io.zookit.wire.ClientWrites;
 import io.zookit.wire.Fork;
 import io.zookit.wire.StoredValue;
@@ -23,6 +24,7 @@ final class TrackedLog implements TransactionLog {
     private long appendedZxid = NOTHING_APPENDED;
     private volatile long baseZxid;
     private boolean marksNextWrite;
+    private String forkAtStartup = "";
 
     TrackedLog(Supplier<ActiveData> data) {
         this.data = data;
@@ -45,9 +47,8 @@ final class TrackedLog implements TransactionLog {
     }
 
     private void appending(long zxid, byte[] bytes, int offset, int length) {
-        if (marksNextWrite && ClientWrites.isWrite(ByteBuffer.wrap(bytes, offset, length))) {
-            markFork(zxid);
-            marksNextWrite = false;
+        if (marksNextWrite) {
+            markFork(zxid, ByteBuffer.wrap(bytes, offset, length));
         }
         if (Zxid.counter(zxid) == 1) {
             long logged = Math.max(appendedZxid, log().lastZxid());
@@ -64,16 +65,27 @@ final class TrackedLog implements TransactionLog {
 
     /** See {@link DataRepair#runsStandalone}. */
     synchronized void markNextWrite() {
-        marksNextWrite = true;
+        CachedValues values = data.get().values();
+        forkAtStartup = values.text(StoredValue.FORKED.key());
+        // Only the data of a former member can fork.
+        marksNextWrite = !values.text(StoredValue.CURRENT_EPOCH.key()).isEmpty()
+                || !values.text(StoredValue.COMMITTED.key()).isEmpty();
     }
 
-    private void markFork(long zxid) {
+    /** Starts this run's branch: at the first write, or at the first transaction if an earlier run has forked the history. */
+    private void markFork(long zxid, ByteBuffer record) {
         CachedValues values = data.get().values();
-        boolean wasMember = !values.text(StoredValue.CURRENT_EPOCH.key()).isEmpty()
-                || !values.text(StoredValue.COMMITTED.key()).isEmpty();
-        if (wasMember && Fork.parse(values.text(StoredValue.FORKED.key()), zxid) == Fork.NONE) {
+        boolean isMarked = Fork.parse(forkAtStartup, zxid) != Fork.NONE;
+        if (!isMarked && !ClientWrites.isWrite(record)) {
+            return;
+        }
+        marksNextWrite = false;
+        if (!isMarked) {
             values.put(StoredValue.FORKED.key(), Fork.STANDALONE.text(zxid).getBytes(StandardCharsets.US_ASCII));
         }
+        Branches branches =
+                Branches.parse(values.text(StoredValue.BRANCHES.key())).withRun(zxid, record);
+        values.put(StoredValue.BRANCHES.key(), branches.text().getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

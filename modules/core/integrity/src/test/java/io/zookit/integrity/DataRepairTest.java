@@ -13,6 +13,7 @@ import io.zookit.model.TxnHeader;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
+import io.zookit.wire.Branches;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.StoredValue;
 import io.zookit.wire.TxnCodec;
@@ -62,6 +63,24 @@ class DataRepairTest {
             commit(repair, new Txn.Delete(OpCode.DELETE, "/b"));
             assertEquals("standalone 0", files.text(StoredValue.FORKED.key()));
         }
+    }
+
+    @Test
+    void eachRunAfterTheFirstWriteHasItsOwnBranch() {
+        files.putText("currentEpoch", "1");
+        long first = files.lastZxid() + 1;
+        Txn session = new Txn.CreateSession(4_000);
+        for (Txn txn : List.of(session, new Txn.Delete(OpCode.DELETE, "/a"), session)) {
+            try (DataRepair repair = site.open(STANDALONE)) {
+                commit(repair, txn);
+                repair.storage().log().sync();
+            }
+        }
+        assertEquals(
+                List.of(first + 1, first + 2),
+                Branches.parse(files.text("branches")).all().stream()
+                        .map(Branches.Branch::firstZxid)
+                        .toList());
     }
 
     private void commit(DataRepair repair, Txn txn) {

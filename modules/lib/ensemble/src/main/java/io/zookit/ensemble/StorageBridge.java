@@ -2,6 +2,7 @@ package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.storage.StorageEffects;
@@ -95,6 +96,11 @@ final class StorageBridge implements StorageEffects {
     @Override
     public void saveFork(Fork fork, long lastZxid) {
         store(() -> history.saveFork(fork, lastZxid));
+    }
+
+    @Override
+    public void saveBranches(Branches branches) {
+        store(() -> history.saveBranches(branches));
     }
 
     @Override

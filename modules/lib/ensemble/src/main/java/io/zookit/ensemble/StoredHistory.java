@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import static io.zookit.wire.StoredValue.ACCEPTED_EPOCH;
+import static io.zookit.wire.StoredValue.BRANCHES;
 import static io.zookit.wire.StoredValue.COMMITTED;
 import static io.zookit.wire.StoredValue.CURRENT_EPOCH;
 import static io.zookit.wire.StoredValue.FORKED;
@@ -13,6 +14,7 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
+import io.zookit.wire.Branches;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.Fork;
@@ -94,6 +96,7 @@ public final class StoredHistory {
                 WrittenZnodes.firstWriteZxid(storage),
                 // The file initialize is the operator's decision that this server votes again.
                 fork == Fork.CONFLICT && emptyVote == EmptyVote.ALWAYS ? Fork.STANDALONE : fork,
+                branches(),
                 memberships,
                 proposed);
     }
@@ -190,6 +193,15 @@ public final class StoredHistory {
     private Fork fork(long lastZxid) {
         byte[] value = storage.values().get(FORKED.key());
         return value == null ? Fork.NONE : Fork.parse(new String(value, StandardCharsets.US_ASCII), lastZxid);
+    }
+
+    private Branches branches() {
+        byte[] value = storage.values().get(BRANCHES.key());
+        return value == null ? Branches.NONE : Branches.parse(new String(value, StandardCharsets.US_ASCII));
+    }
+
+    void saveBranches(Branches branches) {
+        save(BRANCHES, branches.text());
     }
 
     void saveFork(Fork fork, long lastZxid) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 public enum Fork {
     /** There is no such evidence. */
     NONE,
-    /** The history has standalone writes, or has outlasted a conflict. The member may lead, but no leader may change its last epoch. */
+    /** The history has standalone writes, or has outlasted a conflict. The member may lead, but follows only a leader that continues it. */
     STANDALONE,
     /** A quorum has continued without this history. The member neither votes nor follows. */
     CONFLICT;

@@ -14,6 +14,8 @@ public enum StoredValue {
     UNSYNCED("unsynced", NeededBy.MEMBER, CopiedBy.CONVERSION),
     /** The {@link Fork}. */
     FORKED("forked", NeededBy.MEMBER, CopiedBy.CONVERSION),
+    /** The {@link Branches}. */
+    BRANCHES("branches", NeededBy.NONE, CopiedBy.CONVERSION),
     /** Without its membership, a member might not find the others, or might lead alone. */
     MEMBERSHIP("membership", NeededBy.MEMBER_WITHOUT_COPY, CopiedBy.CONVERSION),
     MEMBERSHIP_COPY("membershipCopy", NeededBy.NONE, CopiedBy.CONVERSION),
@@ -79,7 +81,14 @@ public enum StoredValue {
             case ACCEPTED_EPOCH, CURRENT_EPOCH -> text.matches("[0-9]{1,10}");
             case COMMITTED -> CommitMark.parse(text).isPresent();
             case MEMBERSHIP, MEMBERSHIP_COPY -> isMembership(text);
-            case UNSYNCED, FORKED, MEMBERSHIP_SETTLED, POSITION, SESSION_SECRET, VOTER_LIMITS, CLIENT_DEMAND -> true;
+            case UNSYNCED,
+                    FORKED,
+                    BRANCHES,
+                    MEMBERSHIP_SETTLED,
+                    POSITION,
+                    SESSION_SECRET,
+                    VOTER_LIMITS,
+                    CLIENT_DEMAND -> true;
         };
     }
 

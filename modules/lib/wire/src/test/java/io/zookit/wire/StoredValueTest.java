@@ -20,7 +20,7 @@ class StoredValueTest {
     @Test
     void theKeysAreTheReleasedOnesAndTheAcceptedEpochIsReadLast() {
         assertEquals(
-                "currentEpoch committed unsynced forked membership membershipCopy membershipSettled durablePosition"
+                "currentEpoch committed unsynced forked branches membership membershipCopy membershipSettled durablePosition"
                         + " sessionSecret voterLimits clientDemand acceptedEpoch",
                 keys(value -> true));
     }

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 /** When a member records, keeps and clears the evidence of a fork. */
 class ForkMarkTest {
     private static NodeHistory started(String fork) {
-        return new NodeHistory("server 1 of 1 2 3 log 1/9 accepted 1 current 1 forked " + fork).then("start", "up 3");
+        return new NodeHistory("server 1 of 1 2 3 log 1/9 accepted 1 current 1 branches a:1/6-1/9 forked " + fork)
+                .then("start", "up 3");
     }
 
     private static NodeHistory accepted(String... votes) {
@@ -75,5 +76,30 @@ class ForkMarkTest {
                 "vote 3 LOOKING - 0/0 round 1 epoch 1",
                 "vote 3 LOOKING 3 2/5 round 1 epoch 2");
         waiting.assertEffect("vote 3 LOOKING - - round 1 epoch -", "vote to 3: LOOKING 1 1/9");
+    }
+
+    @Test
+    void aCopyCatchesUpWithALeaderOfItsBranch() {
+        NodeHistory copy = accepted("vote 3 LOOKING 3 1/12 round 1 epoch 1 branches a:1/6-1/10,b:1/11-1/12");
+        copy.assertEffect("from -1 DIFF 1/12", "save branches a:100000006-10000000a b:");
+        copy.then("from -1 DIFF 1/12").assertEffect("from -1 PROPOSAL 1/10", "append 1/10");
+        copy.assertEffect("from -1 SNAP 1/12", "install snapshot");
+        copy.then("from -1 DIFF 1/12", "cut -1").assertEffect("time 500", "save branches a:100000006-100000009");
+    }
+
+    @Test
+    void aLeaderOfAnotherBranchOrOfAnOlderCopyIsRefused() {
+        for (String branches : List.of("c:1/6-1/12", "a:1/6-1/8,b:1/9-1/12")) {
+            NodeHistory rival = accepted("vote 3 LOOKING 3 1/12 round 1 epoch 1 branches " + branches);
+            rival.then("from -1 DIFF 1/12").assertEffect("from -1 PROPOSAL 1/10", "keeps its history");
+            rival.assertEffect("from -1 SNAP 1/12", "keeps its history");
+        }
+    }
+
+    @Test
+    void aCopiedConflictEndsAmongOlderAndNewerCopies() {
+        NodeHistory waiting = started("CONFLICT").then("vote 2 LOOKING - 1/7 round 1 epoch 1 branches a:1/6-1/7");
+        waiting.assertIgnores("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/8,b:1/9-1/12");
+        waiting.assertEffect("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/12", "save fork STANDALONE");
     }
 }

@@ -10,6 +10,7 @@ import static io.zookit.zab.TranscriptText.zxid;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.Fork;
 import io.zookit.wire.JuteWriter;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,6 +108,11 @@ final class Transcript implements ZabEffects, StorageEffects {
     @Override
     public void saveFork(Fork fork, long lastZxid) {
         effects.add("save fork " + fork);
+    }
+
+    @Override
+    public void saveBranches(Branches branches) {
+        effects.add("save branches " + branches.text());
     }
 
     // ---- events
@@ -221,6 +228,7 @@ final class Transcript implements ZabEffects, StorageEffects {
                 Long.parseLong(options.getOrDefault("origin", "0")),
                 last == 0 ? FirstWrite.NO_ZXID : firstWrite(options.getOrDefault("write", "0/0")),
                 Fork.valueOf(options.getOrDefault("forked", "NONE")),
+                branches(options.getOrDefault("branches", "")),
                 KnownMemberships.NONE,
                 proposed);
         fencing = options.containsKey("fencing");
@@ -231,6 +239,13 @@ final class Transcript implements ZabEffects, StorageEffects {
 
     private static long firstWrite(String text) {
         return text.equals("-") ? FirstWrite.NO_ZXID : zxid(text);
+    }
+
+    /** Parses branches such as a:1/5-1/9,b:1/10-1/12. */
+    private static Branches branches(String text) {
+        return Branches.parse(Pattern.compile("[0-9]+/[0-9]+")
+                .matcher(text)
+                .replaceAll(zxid -> Long.toHexString(zxid(zxid.group()))));
     }
 
     private static long committed(String text) {
@@ -289,11 +304,24 @@ final class Transcript implements ZabEffects, StorageEffects {
 
     /** Words from 9 on: nothing, members 2/2 1 2 3, or origin 5, then perhaps write 1/2 (- for none), then perhaps committed. */
     private byte[] config(String[] words) {
+        if (words.length > 9 && words[9].equals("branches")) {
+            return new VoteText(
+                            Set.of(),
+                            branches(words[10]),
+                            new VotedMembership(membership, KnownMemberships.NONE),
+                            null,
+                            0)
+                    .encode();
+        }
         if (words.length > 9 && words[9].equals("origin")) {
             FirstWrite write = new FirstWrite(
                     words.length > 12 ? firstWrite(words[12]) : FirstWrite.UNKNOWN_ZXID, words.length > 13);
             return new VoteText(
-                            Set.of(), new VotedMembership(membership, KnownMemberships.NONE), write, number(words[10]))
+                            Set.of(),
+                            Branches.NONE,
+                            new VotedMembership(membership, KnownMemberships.NONE),
+                            write,
+                            number(words[10]))
                     .encode();
         }
         if (words.length > 9 && words[9].equals("needs-abstainers")) {

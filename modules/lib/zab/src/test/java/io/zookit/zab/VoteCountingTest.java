@@ -5,6 +5,7 @@ import static io.zookit.zab.NodeHistory.servingFollower;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
@@ -125,6 +126,7 @@ class VoteCountingTest {
                 5,
                 FirstWrite.UNKNOWN_ZXID,
                 Fork.NONE,
+                Branches.NONE,
                 KnownMemberships.NONE,
                 null);
         QuietEffects effects = new QuietEffects();

@@ -1,5 +1,6 @@
 package io.zookit.zab.election;
 
+import io.zookit.wire.Branches;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
@@ -13,7 +14,7 @@ final class ConflictResolution {
     private final MembershipTracker members;
     private final PeerHistories peers;
 
-    /** The voters that have no client writes, or wait with a copy of this server's history. */
+    /** The voters that have no client writes, or the same history as this server. */
     private final Set<Long> nothingToLose = new TreeSet<>();
 
     private final Set<Long> abstaining = new TreeSet<>();
@@ -27,13 +28,20 @@ final class ConflictResolution {
     void voteReceived(long serverId, ReceivedVote vote) {
         nothingToLose.remove(serverId);
         abstaining.remove(serverId);
-        if (!peers.mayHaveWrites(serverId, vote)
-                || (vote.abstains() && vote.zxid() == storage.log().lastZxid())) {
+        if (!peers.mayHaveWrites(serverId, vote) || hasSameHistory(vote)) {
             nothingToLose.add(serverId);
         } else if (vote.abstains()) {
             abstaining.add(serverId);
         }
         check();
+    }
+
+    /** Returns whether the sender waits with a copy of this server's history, or has the original of which this one is a copy. */
+    private boolean hasSameHistory(ReceivedVote vote) {
+        Branches theirs = vote.text().branches();
+        boolean isCopy = vote.zxid() == storage.log().lastZxid()
+                || theirs.agreeAt(vote.zxid(), storage.fork().branches());
+        return (vote.abstains() && isCopy) || storage.fork().isContinuedBy(theirs);
     }
 
     /** Resolves or reports a conflict. Abstention alone proves nothing, because a voter with a stalled disk abstains too. */

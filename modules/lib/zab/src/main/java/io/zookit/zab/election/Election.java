@@ -326,6 +326,6 @@ public final class Election {
         CommitFloor floor = storage.floor();
         FirstWrite firstWrite =
                 floor.zxid() == 0 ? null : FirstWrite.of(storage.log().firstWriteZxid(), floor.zxid());
-        return new VoteText(flags, membership, firstWrite, floor.origin());
+        return new VoteText(flags, storage.fork().branches(), membership, firstWrite, floor.origin());
     }
 }

@@ -168,6 +168,7 @@ public final class Looking extends ActiveRole {
 
     private void begin() {
         voting = true;
+        storage.fork().electionStarted();
         conflict.check();
         storage.epochs().raiseTo(Zxid.epoch(storage.log().lastZxid()));
         election.round(election.round() + 1);
@@ -470,12 +471,14 @@ public final class Looking extends ActiveRole {
     /**
      * Returns whether this server must wait for a candidate's own vote. Only that vote carries the candidate's
      * {@link HistoryOrigin}: if a server with committed data followed a candidate based only on other servers' votes,
-     * it could mix two unrelated histories or lose its own history. That vote also names the quorums that an edit needs.
+     * it could mix two unrelated histories or lose its own history. That vote also names the candidate's branches, and the
+     * quorums that an edit needs.
      */
     private boolean awaitsOriginOf(long candidate) {
         return candidate != members.self()
                 && (storage.floor().origin() != HistoryOrigin.UNKNOWN
                         || election.emptyHistory().mayDiscard()
+                        || storage.fork().isMarked()
                         || members.isProvisional())
                 && !tally.hasVoted(candidate);
     }

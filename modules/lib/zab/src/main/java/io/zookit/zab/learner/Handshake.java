@@ -200,6 +200,7 @@ final class Handshake {
             transitions.discardHistory(link.leader());
         } else {
             members.synchronizesWith(election.peers().membershipOf(link.leader()), epoch);
+            storage.fork().synchronizesWith(election.peers().branchesOf(link.leader()));
             beginning.run();
         }
     }
@@ -221,6 +222,7 @@ final class Handshake {
         step = Step.COMPLETE;
         historyEnd = storage.log().lastZxid();
         committedAtNewLeader = history.committedZxid();
+        storage.fork().adopt(election.peers().branchesOf(link.leader()));
         enterEpochIfDurable();
     }
 

@@ -172,7 +172,7 @@ public final class CommitFloor {
      * the conflict if so.
      */
     public boolean forbidsChanging(long leader, long epoch) {
-        if (!fork.endsIn(epoch)) {
+        if (!fork.protects(epoch)) {
             return false;
         }
         fork.leaderRefused();

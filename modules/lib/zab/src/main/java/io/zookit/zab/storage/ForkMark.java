@@ -1,12 +1,16 @@
 package io.zookit.zab.storage;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
 import io.zookit.zab.driver.NodeClock;
 
 /**
  * A durable marker which records that this server's history has {@linkplain Fork forked}. Both branches have the same origin, so
  * without the marker the next election or synchronization would overwrite one of them.
+ *
+ * <p>The marker is copied with the files. The {@link Branches} show whether a leader continues such a copy. They outlast the marker and
+ * spread to learners, because a copy may join much later.
  */
 public final class ForkMark {
     /** The number of successive elections that must find an earlier epoch. A single one may have counted delayed votes. */
@@ -16,6 +20,11 @@ public final class ForkMark {
     private final LocalLog log;
     private final StorageEffects disk;
     private Fork fork = Fork.NONE;
+    private Branches branches;
+
+    /** Whether the current leader is known to have this server's whole history. */
+    private boolean leaderContinues;
+
     private boolean leaderIsIndependent;
     private int earlierEpochs;
     private long leaderEpoch;
@@ -28,6 +37,7 @@ public final class ForkMark {
         this.clock = clock;
         this.log = log;
         this.disk = disk;
+        this.branches = stored.branches();
         recovered(stored.fork());
     }
 
@@ -36,9 +46,43 @@ public final class ForkMark {
         markedEpoch = Zxid.epoch(log.lastZxid());
     }
 
-    /** Returns whether a marked history ends in an epoch. A leader may then neither remove nor add transactions of that epoch. */
-    boolean endsIn(long epoch) {
-        return fork != Fork.NONE && epoch == markedEpoch;
+    /** Returns whether the current leader may neither remove nor add transactions of an epoch. */
+    boolean protects(long epoch) {
+        return isMarked() && epoch == markedEpoch && !leaderContinues;
+    }
+
+    public boolean isMarked() {
+        return fork != Fork.NONE;
+    }
+
+    public Branches branches() {
+        return branches;
+    }
+
+    /** Returns whether a history with these branches is known to include this server's. */
+    public boolean isContinuedBy(Branches other) {
+        return branches.agreeAt(log.lastZxid(), other);
+    }
+
+    /** Limits the branches to the log before a vote reports them. A standalone run or an interrupted synchronization leaves them ahead. */
+    public void electionStarted() {
+        adopt(branches.upTo(log.lastZxid()));
+    }
+
+    /** Saves a leader's branches before its transactions if they fit this log, so that an interrupted synchronization can resume. */
+    public void synchronizesWith(Branches ofLeader) {
+        leaderContinues = isContinuedBy(ofLeader);
+        if (leaderContinues || log.lastZxid() == 0) {
+            adopt(ofLeader);
+        }
+    }
+
+    /** Saves the branches of a history that has become this server's. */
+    public void adopt(Branches next) {
+        if (!next.all().equals(branches.all())) {
+            branches = next;
+            disk.saveBranches(next);
+        }
     }
 
     public boolean isConflict() {

@@ -1,5 +1,6 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
 
 /**
@@ -25,6 +26,9 @@ public interface StorageEffects {
 
     /** Durably saves the fork marker of the history that ends with a zxid. No event follows. */
     default void saveFork(Fork fork, long lastZxid) {}
+
+    /** Durably saves {@link StoredState#branches}. No event follows. */
+    default void saveBranches(Branches branches) {}
 
     /**
      * Durably saves the commit floor (the highest zxid known to be committed) and the {@link HistoryOrigin}, which

@@ -1,5 +1,6 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.zab.membership.Membership;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin the origin of the history, or {@link HistoryOrigin#UNKNOWN}
  * @param firstWriteZxid an upper bound for the zxid of the first client write; see {@link FirstWrite}
  * @param fork the marker last saved by {@link StorageEffects#saveFork}
+ * @param branches the runs of standalone servers in the history
  * @param memberships the memberships last saved by {@code ZabEffects.saveMemberships}
  * @param proposed a logged reconfiguration that is not known to be committed. Until it is committed or discarded, its quorum is
  *     required too
@@ -36,6 +38,7 @@ public record StoredState(
         long origin,
         long firstWriteZxid,
         Fork fork,
+        Branches branches,
         KnownMemberships memberships,
         @Nullable Membership proposed) {
     /** The {@code committedZxid} of data from a server that did not save its commit position. */
@@ -56,6 +59,7 @@ public record StoredState(
                 HistoryOrigin.UNKNOWN,
                 history.lastZxid() == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID,
                 Fork.NONE,
+                Branches.NONE,
                 KnownMemberships.NONE,
                 null);
     }

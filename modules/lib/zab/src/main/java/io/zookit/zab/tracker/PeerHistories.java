@@ -1,5 +1,6 @@
 package io.zookit.zab.tracker;
 
+import io.zookit.wire.Branches;
 import io.zookit.wire.PeerState;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.FirstWrite;
@@ -76,6 +77,12 @@ public final class PeerHistories {
     public @Nullable VotedMembership membershipOf(long serverId) {
         ReceivedVote vote = lastVotes.get(serverId);
         return vote == null ? null : vote.text().membership();
+    }
+
+    /** Returns the branches in a voter's last notification. */
+    public Branches branchesOf(long serverId) {
+        ReceivedVote vote = lastVotes.get(serverId);
+        return vote == null ? Branches.NONE : vote.text().branches();
     }
 
     /** Returns whether the sender of a notification may have client writes. Apache ZooKeeper reports only a zxid. */

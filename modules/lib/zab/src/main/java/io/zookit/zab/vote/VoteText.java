@@ -1,5 +1,6 @@
 package io.zookit.zab.vote;
 
+import io.zookit.wire.Branches;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.zab.membership.Membership;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The membership text of a vote. Zookit's extensions are comment lines, which Apache ZooKeeper ignores. The flags and the known
+ * The membership text of a vote. Zookit's extensions are comment lines, which Apache ZooKeeper ignores. The flags, the branches and the known
  * memberships precede the server lines. The first write follows them, and the origin must be last.
  *
  * @param membership {@code null} if it is absent or malformed
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record VoteText(
         Set<VoteFlag> flags,
+        Branches branches,
         @Nullable VotedMembership membership,
         @Nullable FirstWrite firstWrite,
         long origin) {
+    private static final String BRANCHES = "#branches=";
     private static final String FIRST_WRITE = "\n#firstWrite=";
     private static final String COMMITTED = " committed";
     private static final String ORIGIN = "\n#origin=";
@@ -38,6 +41,9 @@ public record VoteText(
         StringBuilder text = new StringBuilder();
         for (VoteFlag flag : VoteFlag.values()) {
             text.append(flags.contains(flag) ? flag.line : "");
+        }
+        if (!branches.all().isEmpty()) {
+            text.append(BRANCHES).append(branches.text()).append('\n');
         }
         if (membership != null) {
             text.append(membership.known().voteComments())
@@ -59,9 +65,16 @@ public record VoteText(
         int originLine = text.lastIndexOf(ORIGIN);
         return new VoteText(
                 flags,
+                parseBranches(text),
                 parseMembership(text),
                 originLine < 0 ? null : parseFirstWrite(text),
                 originLine < 0 ? HistoryOrigin.UNKNOWN : parseOrigin(text.substring(originLine + ORIGIN.length())));
+    }
+
+    private static Branches parseBranches(String text) {
+        int start = text.indexOf(BRANCHES);
+        int end = text.indexOf('\n', start);
+        return start < 0 || end < 0 ? Branches.NONE : Branches.parse(text.substring(start + BRANCHES.length(), end));
     }
 
     private static @Nullable VotedMembership parseMembership(String text) {

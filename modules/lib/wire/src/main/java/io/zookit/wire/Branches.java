@@ -1,0 +1,91 @@
+package io.zookit.wire;
+
+import io.zookit.model.Zxid;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * The parts of a history that standalone servers have added to a member's data, oldest first. Each run of such a server starts a branch
+ * of its own, because copies of one directory can continue differently under the same zxids. Two histories that have a zxid
+ * in the same branch are equal up to that zxid. Immutable.
+ */
+public record Branches(List<Branch> all) {
+    public static final Branches NONE = new Branches(List.of());
+
+    /** Older branches are forgotten. A copy that ends in one of them then counts as a conflict. */
+    private static final int COUNT_MAX = 64;
+
+    private static final int HEX = 16;
+    private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{1,8}):([0-9a-f]{1,16})-([0-9a-f]{1,16})");
+
+    /**
+     * The transactions of one run.
+     *
+     * @param id a checksum of the first transaction, which has a session id and a time
+     * @param lastZxid the last zxid of the epoch until {@link #upTo} has recorded the end of the run
+     */
+    public record Branch(long id, long firstZxid, long lastZxid) {
+        private boolean contains(long zxid) {
+            return firstZxid <= zxid && zxid <= lastZxid;
+        }
+    }
+
+    /** Parses the result of {@link #text}. A malformed entry is skipped, since a missing branch only prevents a synchronization. */
+    public static Branches parse(String text) {
+        List<Branch> all = new ArrayList<>();
+        for (Matcher entry = ENTRY.matcher(text); all.size() < COUNT_MAX && entry.find(); ) {
+            all.add(new Branch(
+                    Long.parseLong(entry.group(1), HEX),
+                    Long.parseUnsignedLong(entry.group(2), HEX),
+                    Long.parseUnsignedLong(entry.group(3), HEX)));
+        }
+        return new Branches(List.copyOf(all));
+    }
+
+    /** Returns the form that is stored and sent in votes. It has no line break. */
+    public String text() {
+        List<String> entries = new ArrayList<>();
+        for (Branch branch : all) {
+            entries.add("%x:%x-%x".formatted(branch.id, branch.firstZxid, branch.lastZxid));
+        }
+        return String.join(" ", entries);
+    }
+
+    /** Ends the previous run, and adds one that starts with a transaction. */
+    public Branches withRun(long zxid, ByteBuffer record) {
+        CRC32C id = new CRC32C();
+        id.update(record.duplicate());
+        List<Branch> next = new ArrayList<>(upTo(zxid - 1).all);
+        next.add(new Branch(id.getValue(), zxid, Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX)));
+        return new Branches(List.copyOf(next.subList(Math.max(0, next.size() - COUNT_MAX), next.size())));
+    }
+
+    /**
+     * Returns the branches of a history that ends with a zxid. A run whose end is unknown is dropped, as after a server that
+     * ignores branches has continued the history in a later epoch.
+     */
+    public Branches upTo(long lastZxid) {
+        List<Branch> kept = new ArrayList<>();
+        for (Branch branch : all) {
+            long end = Math.min(branch.lastZxid, lastZxid);
+            if (branch.contains(end) && Zxid.counter(end) != Zxid.COUNTER_MAX) {
+                kept.add(new Branch(branch.id, branch.firstZxid, end));
+            }
+        }
+        return new Branches(List.copyOf(kept));
+    }
+
+    /** Returns whether these branches prove that two histories are equal up to a zxid. */
+    public boolean agreeAt(long zxid, Branches other) {
+        for (Branch ours : all) {
+            if (ours.contains(zxid)) {
+                return other.all.stream().anyMatch(theirs -> theirs.id == ours.id && theirs.contains(zxid));
+            }
+        }
+        return false;
+    }
+}
