@@ -111,6 +111,7 @@ public final class Simulation {
                 flap();
                 rest();
                 checkAvailability();
+                forkHistory();
                 loseMajority();
             }
             awaitIdleAccounts();
@@ -302,11 +303,15 @@ public final class Simulation {
         keeper.leave();
     }
 
-    /** In some runs, wipes a majority of the voters and checks that the data is recovered nevertheless (L8). */
-    private void loseMajority() {
-        if (RepairScenario.tampers(options) || !majorityLoss.happens()) {
-            return;
+    private void forkHistory() {
+        if (ForkScenario.isPartOf(options)) {
+            prepareForDataLoss();
+            new ForkScenario(world, this::runUntil).run();
         }
+    }
+
+    /** Disconnects the clients, and waits until every member has the whole history on its disk. */
+    private void prepareForDataLoss() {
         majorityLost = true;
         // Writes to servers without data would start a second history, but the other invariants assume a single one.
         leave();
@@ -322,6 +327,14 @@ public final class Simulation {
                     "the servers do not sync their logs: "
                             + world.servers.stream().map(this::state).toList());
         }
+    }
+
+    /** In some runs, wipes a majority of the voters and checks that the data is recovered nevertheless (L8). */
+    private void loseMajority() {
+        if (majorityLost || RepairScenario.tampers(options) || !majorityLoss.happens()) {
+            return;
+        }
+        prepareForDataLoss();
         majorityLoss.begin();
         runFor(MajorityLoss.OVER_MICROS);
         // The empty servers may need one election for each epoch until they reach that of the server with the data.
