@@ -21,7 +21,7 @@ final class MemberMistakes {
                             "new Response(link, message, 0)"))),
             entry(
                     Mutant.SESSIONS_OUTRANK_DATA,
-                    List.of(new Edit(ZAB, "EmptyHistoryRule", "return enabled", "return false"))),
+                    List.of(new Edit(ZAB, "EmptyHistoryRule", "return (enabled || isStandalone())", "return false"))),
 
             // What is stored.
             entry(
