@@ -47,8 +47,8 @@ public interface BlobStore {
 
     /**
      * Returns the space of deleted blobs to the file system, if {@link #delete} does not. The server calls it in the
-     * background after deletions, concurrently with other calls, and again after a failure. It may take long, but must
-     * not block appends for long.
+     * background after startup and after deletions, concurrently with other calls, and again after a failure. It may take
+     * long, but must not block appends for long.
      */
     default void reclaimSpace() throws Exception {}
 }

@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
  */
 record Blobs(BlobStore store, PluginCalls calls, Tombstones tombstones, AtomicBoolean hasGarbage) {
     Blobs(BlobStore store, PluginCalls calls) {
-        this(store, calls, new Tombstones(store, calls), new AtomicBoolean());
+        // The previous process may have ended before it had reclaimed the space of its deletions.
+        this(store, calls, new Tombstones(store, calls), new AtomicBoolean(true));
     }
+
     /**
      * Returns a match for each name that starts with a prefix. Ignores a valid name with a suffix such as {@code .sha256}.
      *

@@ -48,8 +48,22 @@ class FramedStorageTest {
     }
 
     @Test
-    void spaceIsReclaimedOnlyAfterDeletionsAndOutsideThePurge() {
+    void spaceThatWasNotReclaimedBeforeARestartIsReclaimedAfterIt() {
         try (Storage storage = open()) {
+            writeThreeSegments(storage);
+            storage.log().purgeBefore(8);
+        }
+        try (Storage storage = open()) {
+            assertEquals(List.of(), bytes.compacted());
+            storage.inventory().orElseThrow().reclaimSpace();
+            assertEquals(bytes.names(), bytes.compacted());
+        }
+    }
+
+    @Test
+    void spaceIsReclaimedAgainOnlyAfterDeletionsAndOutsideThePurge() {
+        try (Storage storage = open()) {
+            storage.inventory().orElseThrow().reclaimSpace();
             writeThreeSegments(storage);
             storage.inventory().orElseThrow().reclaimSpace();
             int before = bytes.names().size();
