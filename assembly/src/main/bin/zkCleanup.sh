@@ -50,8 +50,9 @@ done
 
 # For the configured directories, zoo.cfg also supplies the storage and the directory that was not named.
 data="$ZOOCFG"
+find_data_directory
 for directory in "${directories[@]}"; do
-  if [ ! "$directory" -ef "$(property dataDir)" ] && [ ! "$directory" -ef "$(property dataLogDir)" ]; then
+  if [ ! "$directory" -ef "$ZOO_DATADIR" ] && [ ! "$directory" -ef "$(property dataLogDir)" ]; then
     data="${directories[1]:+${directories[1]},}${directories[0]}"
   fi
 done

@@ -143,6 +143,32 @@ property() {
   printf '%s\n' "$value"
 }
 
+# Fills ZOO_DATADIR. The sample's ./run/data is in the installation, unless the working directory has one; the class ConfigFile has the same rule.
+# In both cases, fills sample_datadir with the path in the installation.
+find_data_directory() {
+  local home
+  ZOO_DATADIR="$(property dataDir)" sample_datadir=""
+  [ "$ZOO_DATADIR" = ./run/data ] && home="$(CDPATH='' cd "$(dirname "$ZOOCFG")/.." && pwd)" && [ -f "$home/bin/zkServer.sh" ] || return 0
+  sample_datadir="$home/run/data"
+  [ -e "$ZOO_DATADIR" ] || [ ! -d "$sample_datadir" ] || ZOO_DATADIR="$sample_datadir"
+}
+
+# Before a start, creates the sample's data directory in the installation. If an earlier release has left one in the working directory or in bin/,
+# links to that instead. A read-only installation keeps its data below the working directory.
+create_sample_directory() {
+  local earlier
+  find_data_directory
+  [ -n "$sample_datadir" ] && [ ! -e "$sample_datadir" ] || return 0
+  mkdir -p "${sample_datadir%/*}" 2> /dev/null && [ -w "${sample_datadir%/*}" ] || return 0
+  # A link remains if its directory was deleted.
+  [ ! -L "$sample_datadir" ] || rm "$sample_datadir"
+  for earlier in "$PWD" "${sample_datadir%/run/data}/bin"; do
+    [ ! -d "$earlier/run/data" ] || [ -e "$sample_datadir" ] || ln -s "$earlier/run/data" "$sample_datadir"
+  done
+  mkdir -p "$sample_datadir"
+  find_data_directory
+}
+
 # Prints a text with its \uXXXX escapes as UTF-8. printf can do that only from Bash 4.2, and only in a UTF-8 locale.
 decode_unicode_escapes() {
   local rest="$1" pattern='^([^\\]*)\\u([0-9a-fA-F]{4})(.*)$' code high=0 bytes

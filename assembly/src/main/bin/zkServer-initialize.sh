@@ -59,7 +59,8 @@ case "$ZOOCFG" in
   *) ZOOCFG="./$ZOOCFG" ;;
 esac
 [ -r "$ZOOCFG" ] || refuse "Unable to find config file at $ZOOCFG"
-data="$(property dataDir)"
+create_sample_directory
+data="$ZOO_DATADIR"
 log="$(property dataLogDir)"
 [ -n "$data" ] || refuse "Unable to determine dataDir from $ZOOCFG"
 if [ -n "$myid" ]; then

@@ -58,14 +58,16 @@ server_processes() {
 # A relative pid file is below the directory in which the server was started. Changes to that directory, if exactly one daemon has been
 # started with this configuration file.
 enter_server_directory() {
-  local pid directory file found=()
-  [[ "$ZOOPIDFILE" != /* ]] && ! server_lives || return 0
+  local pid directory file found=() pid_file="$ZOOPIDFILE"
+  ! server_lives || return 0
+  [ -z "$sample_datadir" ] || [ -n "${pid_file_given:-}" ] || pid_file=./run/data/zookeeper_server.pid
+  [[ "$pid_file" != /* ]] || return 0
   for pid in $(server_processes); do
     directory="$(working_directory_of "$pid")"
     file="$(command_of "$pid")"
     file="${file##*QuorumPeerMain }"
     [[ "$file" == /* ]] || file="$directory/$file"
-    if [ "${file% }" -ef "$ZOOCFG" ] && [ "$(cat "$directory/$ZOOPIDFILE" 2> /dev/null)" = "$pid" ]; then
+    if [ "${file% }" -ef "$ZOOCFG" ] && [ "$(cat "$directory/$pid_file" 2> /dev/null)" = "$pid" ]; then
       found+=("$directory")
     fi
   done
@@ -73,8 +75,9 @@ enter_server_directory() {
     [[ "$ZOOCFG" == /* ]] || ZOOCFG="$PWD/$ZOOCFG"
     [[ "$ZOOCFGDIR" == /* ]] || ZOOCFGDIR="$PWD/$ZOOCFGDIR"
     cd "${found[0]}" || exit 1
+    ZOOPIDFILE="$pid_file"
   elif [ "${#found[@]}" -gt 1 ] || client_port_answers; then
-    echo "A server is running, but $ZOOPIDFILE does not identify it. That path is relative to the working directory, $PWD." \
+    echo "A server is running, but $ZOOPIDFILE does not identify it. The working directory is $PWD." \
       "Stop the server as the user and in the directory that started it, or with Ctrl+C if it runs in the foreground." >&2
     exit 1
   fi
@@ -128,7 +131,6 @@ refuse_running_zookeeper() {
 
 # The file of a daemon's standard output, and the directories for it and the pid file. Only a start creates anything.
 prepare_directories() {
-  refuse_second_sample_directory
   if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
     require_initialised "data" "$ZOO_DATADIR"
     if [ -n "$ZOO_DATALOGDIR" ]; then
@@ -147,19 +149,6 @@ prepare_directories() {
   case "$ZOO_LOG_FILE" in
     */*) mkdir -p "$ZOO_LOG_DIR/${ZOO_LOG_FILE%/*}" || exit 1 ;;
   esac
-}
-
-# The sample's dataDir is relative, so a server that is started in another directory than before would serve an empty tree.
-refuse_second_sample_directory() {
-  local earlier
-  [ "$ZOO_DATADIR" = ./run/data ] && [ ! -e "$ZOO_DATADIR" ] && [ "${ZOOCFG%/*}" -ef "$ZOOKEEPER_PREFIX/conf" ] || return 0
-  for earlier in "$ZOOKEEPER_PREFIX" "$ZOOBINDIR"; do
-    if [ -d "$earlier/run/data" ]; then
-      [ "$verb" = start-foreground ] || echo "FAILED TO START"
-      echo "dataDir=./run/data does not exist here, but it does in $earlier. Start the server in that directory, or set an absolute dataDir." >&2
-      exit 1
-    fi
-  done
 }
 
 # A mistyped or unmounted directory shows as one without any storage in it.
@@ -557,7 +546,11 @@ case "$verb" in
     [ -r "$ZOOCFG" ] || echo "$ZOOCFG cannot be read, so the server cannot be identified" >&2
     ;;
 esac
-ZOO_DATADIR="$(property dataDir)"
+# A restart first has to find the running server, which an earlier release may have started in any directory.
+case "$verb" in
+  start | start-foreground) create_sample_directory ;;
+  *) find_data_directory ;;
+esac
 ZOO_DATALOGDIR="$(property dataLogDir)"
 if [ -z "${ZOOPIDFILE:-}" ]; then
   # A storage in memory needs no dataDir.
@@ -612,7 +605,10 @@ case "$verb" in
     echo "Using config: $ZOOCFG" >&2
     build_jmx_flags
     check_footprint
-    stop && start
+    stop || exit
+    create_sample_directory
+    [ -n "${pid_file_given:-}" ] || ZOOPIDFILE="${ZOO_DATADIR:-.}/zookeeper_server.pid"
+    start
     ;;
   status)
     echo "Using config: $ZOOCFG" >&2

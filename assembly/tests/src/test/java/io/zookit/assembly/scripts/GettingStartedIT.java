@@ -57,8 +57,34 @@ class GettingStartedIT {
         page.run("kill", 0);
         await("bin/zkTool.sh status | grep 'DEGRADED: 2 of 3'");
         page.run("zkTool.sh status", 1);
-        page.runThrough("zkCluster.sh stop");
+        page.runThrough("unset");
         page.assertComplete();
+    }
+
+    @Test
+    @Tag("premerge")
+    void theSampleHasTheSameDataInEveryWorkingDirectory() throws Exception {
+        shell("cd ..; kit/bin/zkServer.sh start; kit/bin/zkCli.sh create /app v1; kit/bin/zkCli.sh delete /app")
+                .expect(0);
+        shell("cd lib; ../bin/zkTool.sh undelete /app --yes && ../bin/zkServer.sh stop")
+                .expect(0, "STOPPED");
+
+        // Releases up to 1.2.0 left the data in the working directory.
+        Files.move(directory.resolve("kit/run"), directory.resolve("run"));
+        shell("cd ..; kit/bin/zkServer.sh start; kit/bin/zkCli.sh get /app").expect(0, "v1");
+        shell("cd lib; ../bin/zkServer.sh restart; ../bin/zkCli.sh get /app").expect(0, "STOPPED", "v1");
+    }
+
+    @Test
+    @Tag("premerge")
+    void theFirstServerIsNotReportedAsAMemberOfTheLocalEnsemble() throws Exception {
+        startServer("README.md");
+        shell("mkdir -p run/cluster/1; cp conf/zoo_sample.cfg run/cluster/1/zoo.cfg; bin/zkCluster.sh status")
+                .expect(1, "does not serve clients");
+        // A member that was started by hand has no pid file in that directory.
+        shell("bin/zkServer.sh stop; bin/zkServer.sh start run/cluster/1/zoo.cfg")
+                .expect(0);
+        await("bin/zkCluster.sh status");
     }
 
     private Transcript startServer(String name) throws Exception {

@@ -173,8 +173,6 @@ class PortabilityIT {
     @Tag("premerge")
     void theWrongDirectoryIsNotReportedAsSuccess() throws Exception {
         run("kit/bin/zkServer.sh --config mistyped stop").expect(1, "FAILED TO STOP");
-        run("grep ^dataDir kit/conf/zoo_sample.cfg >> kit/conf/zoo.cfg; mkdir -p kit/run/data; kit/bin/zkServer.sh start")
-                .expect(1, "Start the server in that directory");
         run("ZK_SERVER=127.0.0.1:" + Ports.free() + " kit/bin/zkTool.sh status --config kit/conf")
                 .expect(3, ":" + port);
     }

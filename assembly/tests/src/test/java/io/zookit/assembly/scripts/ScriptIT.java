@@ -185,11 +185,7 @@ class ScriptIT {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Files.writeString(
                     configuration, "dataDir=./data\nclientPortAddress=127.0.0.1\nclientPort=" + server.getLocalPort());
-            assertRun(
-                    1,
-                    "is relative to the working directory, " + directory.toRealPath(),
-                    "stop",
-                    configuration.toString());
+            assertRun(1, "The working directory is " + directory.toRealPath(), "stop", configuration.toString());
         }
         assertRun(0, "no zookeeper to stop", "stop", configuration.toString());
     }

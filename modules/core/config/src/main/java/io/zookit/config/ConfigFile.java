@@ -30,11 +30,26 @@ final class ConfigFile {
             return Optional.empty();
         }
         List<ConfigEntry> entries = new ArrayList<>(PropertiesText.read(nameOf(file), text.get(), problems));
+        entries.replaceAll(entry -> withSampleDirectory(entry, file));
         Optional<ConfigEntry> dynamic = entries.stream()
                 .filter(entry -> entry.key().equals("dynamicConfigFile"))
                 .reduce((first, last) -> last);
         dynamic.ifPresent(entry -> addDynamic(entry, entries, problems));
         return Optional.of(entries);
+    }
+
+    /** The sample's data directory is in the installation, unless the working directory has one. {@code zkEnv.sh} has the same rule. */
+    private static ConfigEntry withSampleDirectory(ConfigEntry entry, Path file) {
+        if (!entry.key().equals("dataDir")
+                || !entry.value().equals("./run/data")
+                || Files.exists(Path.of(entry.value()))) {
+            return entry;
+        }
+        Path home = file.toAbsolutePath().resolveSibling("..").normalize();
+        Path data = home.resolve("run/data");
+        return Files.isRegularFile(home.resolve("bin/zkServer.sh")) && Files.isDirectory(data)
+                ? new ConfigEntry(entry.key(), data.toString(), entry.origin())
+                : entry;
     }
 
     private static void addDynamic(ConfigEntry dynamic, List<ConfigEntry> entries, List<Problem> problems) {
